@@ -143,6 +143,8 @@ export type ServerEvent =
       readonly sessionId: SessionId;
       readonly timeOut: number;
       readonly isNew: boolean;
+      /** The timeout that the client requested for a new session, if the server granted a different one. */
+      readonly askedTimeOut?: number;
     }
   | { readonly type: 'sessionRefused'; readonly sessionId: SessionId; readonly reason: string }
   | SessionStep

@@ -38,6 +38,14 @@ export const Reason = {
   REPLY_TOO_LONG: 'a reply longer than jute.maxbuffer',
   /** Of a client that gives up its session, although no server has told it that the session has expired. */
   NOT_HEARD: 'not heard from a server for longer than the session lives',
+  /** Of a program outside of Zabsim whose session ended while it was away, so nobody told it. */
+  NOT_BACK: 'its client has not come back',
+  /** Of a program outside of Zabsim that opens a new session without closing its old one. */
+  REPLACED: 'its client has opened another one',
+  /** Of a client that its application drops without `close`. */
+  ABANDONED: 'left by the application, without telling a server',
+  /** Of a client that its application closes, and whose connection is lost before a server confirms that. */
+  CLOSED_OFFLINE: 'closed by the application, without a connection',
 } as const;
 
 /** Whether a learner has left its leader because nothing arrived within the read timeout. */

@@ -182,7 +182,7 @@ describe('the installed package', () => {
           counts: '',
           // Only Zabsim's plugin puts the command above fast-check's own report.
           shrinks: expect.stringMatching(
-            /ZABSIM_REPEAT=.*Property failed.*took over the session of ann/s,
+            /ZABSIM_REPEAT=.*Property failed.*began to expire the session of ann/s,
           ) as string,
         });
       },

@@ -207,7 +207,7 @@ export class ZooKeeperClient implements ClientProcess {
   abandon(): void {
     if (this.state === 'CLOSED') return;
     this.#isClosing = true;
-    this.#end('Closed', 'left by the application, without telling a server');
+    this.#end('Closed', Reason.ABANDONED);
   }
 
   updateServerList(servers: readonly string[]): void {
@@ -342,7 +342,7 @@ export class ZooKeeperClient implements ClientProcess {
   #onDisconnected(reason: string, wasConnected: boolean): void {
     if (wasConnected || this.#library.waitingRequestsFail === 'with each attempt') this.#loseRequests();
     if (wasConnected || this.#library.repeatsDisconnected) this.#emitState('Disconnected', reason);
-    if (this.#isClosing) this.#end('Closed', 'closed by the application, without a connection');
+    if (this.#isClosing) this.#end('Closed', Reason.CLOSED_OFFLINE);
     else this.#sendThread.connect();
   }
 
@@ -350,7 +350,7 @@ export class ZooKeeperClient implements ClientProcess {
   #onUnresolved(isRefused: boolean): void {
     if (isRefused) this.#loseRequests();
     if (isRefused) this.#emitState('Disconnected', Reason.NO_CLIENT);
-    if (this.#isClosing) this.#end('Closed', 'closed by the application, without a connection');
+    if (this.#isClosing) this.#end('Closed', Reason.CLOSED_OFFLINE);
   }
 
   /**

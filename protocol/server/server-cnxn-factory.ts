@@ -38,6 +38,8 @@ export interface ServerCnxn {
   sessionId: SessionId;
   /** The negotiated session timeout, ms. 0 before the connect request. */
   timeOut: number;
+  /** The timeout in the connect request, ms. Only the trace uses it. */
+  askedTimeOut?: number;
   /**
    * Whether the server reads requests (NIOServerCnxn.enableRecv): from the connect response on, but not while it has
    * too many outstanding requests. Requests that it does not read stay in `unread`.
@@ -323,6 +325,7 @@ export class ServerCnxnFactory implements WatchSink {
       this.#close(cnxn);
       return;
     }
+    cnxn.askedTimeOut = request.timeOut;
     cnxn.timeOut = zks.negotiate(request.timeOut);
     cnxn.deadlineMs = this.#deadlineAfter(cnxn.timeOut);
     if (request.sessionId === NO_SESSION) return zks.createSession(cnxn);

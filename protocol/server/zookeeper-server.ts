@@ -201,7 +201,10 @@ export abstract class ZooKeeperServer {
     const { host, cnxns, release } = this.context;
     if (body.op === 'createSession') {
       const isValid = request.isLocalSession || result?.type === 'createSession';
-      if (isValid) host.emit({ type: 'sessionAttached', sessionId, timeOut: body.timeOut, isNew: true });
+      const { timeOut } = body;
+      const { askedTimeOut = timeOut } = cnxns.get(connection) ?? {};
+      const asked = askedTimeOut === timeOut ? {} : { askedTimeOut };
+      if (isValid) host.emit({ type: 'sessionAttached', sessionId, timeOut, isNew: true, ...asked });
       cnxns.finishSessionInit(connection, isValid);
       return;
     }

@@ -29,7 +29,7 @@ describe('the traffic between Java processes', () => {
         .trim()
         .split('\n'),
     ).toEqual([
-      'shop is connected to db:80',
+      'shop connected to db:80',
       'shop → db 4 bytes (port 80)',
       'db ← shop 4 bytes (port 80)',
       'db sees that shop has closed the connection (port 80)',

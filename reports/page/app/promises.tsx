@@ -332,7 +332,7 @@ function Jump({ page, explanation }: PageProps & { readonly explanation: Explana
       <p>
         {shapeOf(explanation) === 'always'
           ? 'It was always decided: with other random draws the promise is broken as well.'
-          : 'It became likely gradually: no single moment stands out.'}
+          : 'No jump was found: each rise between two moments is small, or within the margins of error.'}
       </p>
     );
   const from = times[jump.before.moment] ?? brokenAt;

@@ -3,7 +3,6 @@ import { eventText } from '../../../sim/model/trace/event-kinds.ts';
 import { ENVIRONMENT, isServer, type Party, type PartyNames } from '../../../sim/model/trace/party.ts';
 import { faultWords } from '../../text/run/fault-sentences.ts';
 import type { RecordedRun } from '../model/recorded-run.ts';
-import { isIn } from '../../../sim/kernel/groups.ts';
 
 type Faults = Pick<RecordedRun, 'faults' | 'rewordings'>;
 
@@ -33,9 +32,11 @@ const isIdle = ({ entry, targets, whyIdle }: Injection): boolean =>
 function sentenceOf(injection: Injection, nameOf: PartyNames): string {
   const { entry, targets, sides = [targets] } = injection;
   if (isIdle(injection)) return `(no effect) ${faultWords(entry, nameOf)}`;
-  const [first = [], ...rest] = sides.filter((side) => side.length > 0).map((side) => side.map(nameOf));
-  const others = rest.flat().filter((name) => !isIn(first, name));
-  return faultWords(entry, nameOf, others.length > 0 ? [first, others] : [first, ...rest]);
+  return faultWords(
+    entry,
+    nameOf,
+    sides.map((side) => side.map(nameOf)),
+  );
 }
 
 /** A partition cuts off all groups but the largest, or all groups if several groups are equally large. */

@@ -17,16 +17,21 @@ export function drawServers(scene: Scene): void {
 
 type Bar = readonly [Segment, ...Segment[]];
 
-/** Groups adjacent segments with the same role. A pause gets a group of its own. */
+/** Groups adjacent segments with the same role. A pause, and a time without serving, get groups of their own. */
 function sameRole(segments: readonly Segment[]): readonly Bar[] {
   const bars: [Segment, ...Segment[]][] = [];
   for (const segment of segments) {
     const last = bars.at(-1);
-    if (last?.[0].role === segment.role && last[0].isPaused === segment.isPaused) last.push(segment);
+    if (last !== undefined && isSameBar(last[0], segment)) last.push(segment);
     else bars.push([segment]);
   }
   return bars;
 }
+
+const serves = ({ phase }: Segment): boolean => phase === 'BROADCAST';
+
+const isSameBar = (one: Segment, other: Segment): boolean =>
+  one.role === other.role && one.isPaused === other.isPaused && serves(one) === serves(other);
 
 function drawBar(scene: Scene, lane: PlacedLane, segments: Bar): void {
   const [first] = segments;
@@ -57,13 +62,12 @@ function drawBar(scene: Scene, lane: PlacedLane, segments: Bar): void {
     const box = [a, lane.y - half, Math.max(0.6, b - a), half * 2] as const;
     pen.box(isLeader ? theme.leader : theme.follower, box, OPACITY[phase ?? 'ELECTION']);
   }
-  const serving = segments.find(({ phase }) => phase === 'BROADCAST');
   if (first.isPaused) hatch(scene, left, lane.y - half, right - left, half * 2);
-  if (serving === undefined) return;
-  const text = roleText(serving);
+  if (!serves(first)) return label('not serving', theme.lookingText, left);
+  const text = roleText(first);
   const ink = isLeader ? theme.leaderText : theme.followerText;
-  label(first.isPaused ? `${text}, paused` : text, ink, view.xOf(serving.from));
-  drawCommits(scene, lane, serving.from, end, lane.y + half + 8);
+  label(first.isPaused ? `${text}, paused` : text, ink, left);
+  drawCommits(scene, lane, first.from, end, lane.y + half + 8);
 }
 
 function roleText({ role, epoch }: Segment): string {

@@ -77,7 +77,7 @@ function conclusionLines(explanation: Explanation, { columns: width, palette }: 
     const text =
       shapeOf(explanation) === 'always'
         ? `Whatever the seed, ${promise} is nearly always broken. The plan and the release decide it, not chance.`
-        : 'It became likely gradually: no single moment stands out. More --futures may show more.';
+        : 'No jump was found: each rise between two moments is small, or within the margins of error. More --futures make the margins narrower.';
     return wrap(text, width);
   }
   const from = timeText(explanation, jump.before);

@@ -46,6 +46,7 @@ export function createPalette(level: ColorSupportLevel): Palette {
       OBSERVING: single(level >= 2 ? chalk.ansi256(98) : chalk.blue),
       LOOKING: warning,
       NO_QUORUM: warning,
+      NOT_SERVING: warning,
       DOWN: bad,
       PAUSED: single(chalk.magenta),
       UNKNOWN: single(chalk.dim),

@@ -1,20 +1,17 @@
 /** The faults of a plan as sentences, for counterexamples and for the page. They are worded like causes of outages. */
-import { counted, listed } from '../../../sim/kernel/numbers.ts';
-import { definitionOf } from '../../../sim/model/catalogues/fault-kinds.ts';
+import { listed } from '../../../sim/kernel/numbers.ts';
 import type { Target } from '../../../sim/model/catalogues/targets.ts';
 import {
-  callWords,
   isOfCall,
   restartDetail,
   sidesOf,
-  type Fault,
   type TimelineEntry,
   type Trigger,
   type When,
 } from '../../../sim/model/plan/fault-plan.ts';
 import { type NameOf, targetWord } from '../../../sim/model/plan/text/names.ts';
 import { timeText } from '../../../sim/kernel/quantities.ts';
-import { causeClause } from '../../../sim/model/catalogues/cause-clause.ts';
+import { causeIdOf, faultClause, whoAndOthers } from '../../../sim/model/plan/text/fault-clause.ts';
 
 /** One sentence for each fault. A `hold` and a `disconnect` that together lose a packet share one sentence. */
 export const faultSentences = (timeline: readonly TimelineEntry[], nameOf: NameOf): readonly string[] =>
@@ -47,36 +44,25 @@ const PLURAL_ROLES: readonly Target['kind'][] = ['allServers', 'followers', 'obs
 
 /** A fault as a clause. `struck` has the names of the targets on each side, if a run has resolved the roles. */
 export function faultWords({ fault, ending }: TimelineEntry, nameOf: NameOf, struck?: string[][]): string {
-  const id = 'power' in fault && fault.power === 'lost' ? 'powerLoss' : definitionOf(fault.kind).cause;
-  const [who = [], ...rest] = struck ?? sidesOf(fault).map((side) => side.map((one) => nounOf(one, nameOf)));
+  const parties = whoAndOthers(
+    struck ?? sidesOf(fault).map((side) => side.map((one) => nounOf(one, nameOf))),
+  );
   // If the run has replaced a role by names, the number of those names decides between singular and plural.
   const [targets = []] = sidesOf(fault);
   const isPlural = targets.some(
-    (one) => PLURAL_ROLES.includes(one.kind) && who.includes(nounOf(one, nameOf)),
+    (one) => PLURAL_ROLES.includes(one.kind) && parties.who.includes(nounOf(one, nameOf)),
   );
-  const split =
-    fault.kind === 'partition' && rest.length > 1 ? `a split into ${rest.length + 1} groups` : undefined;
-  const detail = isOfCall(fault) ? callWords(fault) : split;
-  const cause = { id: id ?? 'unknown', detail, who, others: rest.length > 0 ? rest.flat() : undefined };
-  const clause =
-    (definitionOf(fault.kind).clause?.(listed(who)) ?? causeClause(cause, isPlural)) + detailOf(fault);
+  // A run has a fault for each step of a rollout, but a plan has one entry for all steps.
+  if (fault.kind === 'rollout' && struck === undefined)
+    return `a rollout began to restart ${listed(parties.who)}${restartDetail(fault)}`;
+  const clause = faultClause(fault, parties, isPlural);
   const restartMs = 'restartAfterMs' in fault ? fault.restartAfterMs : undefined;
-  const restart = id === 'damagedData' ? 'with a restart' : 'and restarted';
+  const restart = causeIdOf(fault) === 'damagedData' ? 'with a restart' : 'and restarted';
   if (restartMs !== undefined) return `${clause}, ${restart} ${timeText(restartMs)} later`;
   if (ending?.kind !== 'for') return clause;
   // A send that hangs also ends when its socket is closed, which the trace does not show.
   const mayEndSooner = isOfCall(fault) && fault.call === 'send';
   return `${clause} for ${mayEndSooner ? 'up to ' : ''}${timeText(ending.ms)}`;
-}
-
-/** Details of a crash or restart. Without them, a delayed crash would seem immediate, and an upgrade a restart. */
-function detailOf(fault: Fault): string {
-  if (fault.kind === 'crash' && fault.afterWrites)
-    return ` after ${counted(fault.afterWrites, 'more write')}`;
-  if (fault.kind === 'crash' && fault.afterEffects)
-    return ` after ${counted(fault.afterEffects, 'more effect')}`;
-  if (fault.kind === 'stretch' && fault.busyMs) return ` by ${timeText(fault.busyMs)} at each entry`;
-  return restartDetail(fault);
 }
 
 export function nounOf(target: Target, nameOf: NameOf): string {

@@ -21,6 +21,12 @@ const CHANGES: ReadonlySet<TraceEventType> = new Set<TraceEventType>([
   ...(['started', 'crashed', 'exited', 'paused', 'resumed', 'state'] as const),
 ]);
 
+const ENSEMBLE_ROLES: ReadonlySet<ServerStatus['role']> = new Set([
+  'LEADING',
+  'FOLLOWING',
+  'OBSERVING',
+] as const);
+
 /** Whether the event gives a server another state. */
 export const changesLane = (event: TraceEvent | LogNote): boolean =>
   event.type === 'logNote' ? event.state !== undefined : CHANGES.has(event.type);
@@ -83,9 +89,11 @@ export class ServerLanes {
 
   now(): LaneState[] {
     return this.#servers.map((server) => {
-      const { role, isPaused } = server.status;
+      const { role, phase, isPaused } = server.status;
       if (role !== 'DOWN' && isPaused) return 'PAUSED';
-      return role === 'LEADING' && this.#seesAll && !this.#hasQuorum(server) ? 'NO_QUORUM' : role;
+      if (!this.#seesAll || !ENSEMBLE_ROLES.has(role)) return role;
+      if (role === 'LEADING' && !this.#hasQuorum(server)) return 'NO_QUORUM';
+      return phase === 'BROADCAST' ? role : 'NOT_SERVING';
     });
   }
 

@@ -12,6 +12,7 @@ import type { LogNote } from './timeline-rows.ts';
  */
 export interface ServerStatus {
   readonly role: ShownState | 'DOWN' | 'UNKNOWN';
+  /** A server with a role serves clients only in the phase BROADCAST. */
   readonly phase: ZabState | undefined;
   /** 0 until the server knows the epoch. */
   readonly epoch: number;
@@ -38,7 +39,13 @@ export function statusAfter(status: ServerStatus, event: TraceEvent | LogNote): 
     case 'elected':
       return { ...status, leader: event.leader };
     case 'state':
-      return { ...status, role: event.to, ...(event.to === 'LOOKING' && { epoch: 0, leader: undefined }) };
+      return {
+        ...status,
+        role: event.to,
+        ...(event.to === 'LOOKING' && { phase: 'ELECTION', epoch: 0, leader: undefined }),
+      };
+    case 'stoppedServing':
+      return { ...status, phase: 'ELECTION' };
     case 'logNote':
       if (event.state === undefined) return status;
       return { ...status, role: event.state, phase: 'BROADCAST', epoch: 0, leader: undefined };
@@ -48,12 +55,11 @@ export function statusAfter(status: ServerStatus, event: TraceEvent | LogNote): 
     case 'resumed':
       return { ...status, isPaused: event.type === 'paused' };
     case 'epochFixed':
-    case 'established':
     case 'newLeaderAcked':
+      return { ...status, epoch: event.epoch };
+    case 'established':
     case 'serving':
-      return status.role === 'STANDALONE'
-        ? { ...status, phase: 'BROADCAST' }
-        : { ...status, epoch: event.epoch };
+      return { ...status, phase: 'BROADCAST', ...(status.role !== 'STANDALONE' && { epoch: event.epoch }) };
     default:
       return status;
   }

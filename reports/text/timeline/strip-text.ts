@@ -21,6 +21,7 @@ const MARKS = new Map<LaneState, string>([
   ['DOWN', 'x'],
   ['PAUSED', '='],
   ['NO_QUORUM', '!'],
+  ['NOT_SERVING', '~'],
   ['UNKNOWN', '·'],
   ['LEADING', '━'],
   ['STANDALONE', '━'],

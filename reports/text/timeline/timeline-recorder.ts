@@ -74,6 +74,8 @@ export class TimelineRecorder implements TraceSink {
   readonly #faults = new LastingFaults();
   readonly #columns: readonly Column[];
   readonly #bucket: Micros;
+  /** The servers that have just stopped serving, by column. Most look for a leader at once, and need no note for it. */
+  readonly #stopped = new Map<number, { readonly at: Micros; readonly event: TraceEvent }>();
   #bucketEnd: Micros;
   /** The row that still takes notes. */
   #openRow: CellsRow | undefined;
@@ -95,6 +97,7 @@ export class TimelineRecorder implements TraceSink {
   }
 
   onEvent(at: Micros, party: Party, event: TraceEvent): void {
+    if (this.#stopped.size > 0) this.#noteLongStops(at);
     if (at >= this.#bucketEnd) this.#endBucket(at);
     this.#endedAt = at;
     for (const column of this.#columns) column.count(party, event);
@@ -121,6 +124,8 @@ export class TimelineRecorder implements TraceSink {
         // A leader gets no note for this, because it serves as soon as it is established.
         if (this.#lanes.isLeading(this.#indexOf.get(party) ?? -1)) return;
         break;
+      case 'stoppedServing':
+        return void this.#stopped.set(this.#indexOf.get(party) ?? -1, { at, event });
       case 'clockChanged':
         this.#faults.onClock(party, event);
         break;
@@ -160,6 +165,15 @@ export class TimelineRecorder implements TraceSink {
     };
   }
 
+  /** Shows the servers that stopped serving but are still in their role, for example because their disk is stalled. */
+  #noteLongStops(now: Micros): void {
+    for (const [index, { at, event }] of this.#stopped) {
+      if (now - at <= ROW_LENGTH) continue;
+      this.#stopped.delete(index);
+      this.#addNote(micros(Math.max(at, this.#lastRowAt)), index, event, { text: 'not serving' });
+    }
+  }
+
   #band(at: Micros, mark: BandRow['mark'], text: string): void {
     this.#closeRow();
     this.#rounds.add({ kind: 'band', at, mark, text, lanes: this.#lanes.now(), faulty: this.#faults.any });
@@ -177,6 +191,8 @@ export class TimelineRecorder implements TraceSink {
   #addNote(at: Micros, index: number, event: TraceEvent | LogNote, note: Note): void {
     const { cells, lanes } = this.#rowFor(at, index, event);
     this.#lanes.onEvent(index, event);
+    if (event.type === 'state' || event.type === 'crashed' || event.type === 'exited')
+      this.#stopped.delete(index);
     addNote(cells[index] ?? [], { ...note, series: seriesOf(event) });
     lanes.splice(0, lanes.length, ...this.#lanes.now());
   }

@@ -4,10 +4,10 @@ import type { Column } from './timeline-columns.ts';
 import type { Note } from '../../../sim/model/trace/event-definition.ts';
 
 /**
- * The state of a server that its column shows. `NO_QUORUM`: the server leads, but too few servers follow it. `UNKNOWN`:
- * the logs of a real server do not tell.
+ * The state of a server that its column shows. `NO_QUORUM`: the server leads, but too few servers follow it.
+ * `NOT_SERVING`: it leads, follows or observes, but serves no clients. `UNKNOWN`: the logs of a real server don't tell.
  */
-export type LaneState = ShownState | 'NO_QUORUM' | 'DOWN' | 'PAUSED' | 'UNKNOWN';
+export type LaneState = ShownState | 'NO_QUORUM' | 'NOT_SERVING' | 'DOWN' | 'PAUSED' | 'UNKNOWN';
 
 /** A fact from the logs of real servers for which there is no trace event. */
 export interface LogNote {

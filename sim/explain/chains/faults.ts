@@ -5,7 +5,7 @@ import { definitionOf } from '../../model/catalogues/fault-kinds.ts';
 import type { Injection } from '../../world/faults/fault-runner.ts';
 import { fromMs, type Micros, toMs, micros } from '../../kernel/time.ts';
 import { separates } from '../../world/faults/health.ts';
-import { isOfCall, callWords } from '../../model/plan/fault-plan.ts';
+import { causeIdOf, detailOf, faultClause, whoAndOthers } from '../../model/plan/text/fault-clause.ts';
 import type { ChainLink } from '../../model/trace/chain.ts';
 import { isServer, type Party, type PartyNames } from '../../model/trace/party.ts';
 import type { RunHistory } from '../history.ts';
@@ -46,7 +46,17 @@ function readFaults(history: RunHistory): readonly PastFault[] {
   });
 }
 
-/** Describes a fault as a cause. Undefined if it can do no harm, or has found no target. */
+/** A fault that was idle for one of these reasons didn't do what its sentence says, such as restart a server. */
+const DID_NOTHING: ReadonlySet<ReturnType<NonNullable<Injection['whyIdle']>>> = new Set([
+  'neverDue',
+  'running',
+  'noMember',
+  'down',
+  'noConnection',
+  'noLink',
+] as const);
+
+/** Describes a fault as a cause. Undefined if it can do no harm, found no target, or did nothing. */
 function causeOfFault(
   injection: Injection,
   { at, index, leader }: { at: Micros; index: number; leader: Party | undefined },
@@ -54,22 +64,21 @@ function causeOfFault(
 ): Cause | undefined {
   const { entry, targets, sides } = injection;
   const { fault } = entry;
-  const id = fault.kind === 'crash' && fault.power === 'lost' ? 'powerLoss' : definitionOf(fault.kind).cause;
-  if (id === undefined || targets.length === 0) return undefined;
+  const id = causeIdOf(fault);
+  if (id === undefined || targets.length === 0 || DID_NOTHING.has(injection.whyIdle?.())) return undefined;
   // The ports of a Java client play no part in its connections to ZooKeeper.
   if (id === 'closedPort' && !targets.some(isServer)) return undefined;
-  const [first = targets, ...rest] = sides?.filter((side) => side.length > 0) ?? [];
-  const others = rest.flat().filter((party) => !isIn(first, party));
+  const parties = {
+    ...whoAndOthers((sides ?? [targets]).map((side) => side.map(nameOf))),
+    ...(leader !== undefined && isIn(sides?.flat() ?? targets, leader) && { leader: nameOf(leader) }),
+  };
+  const detail = detailOf(fault);
   return {
     id,
     atMs: toMs(at),
-    who: first.map(nameOf),
-    ...(others.length > 0 && { others: others.map(nameOf) }),
-    ...(leader !== undefined && [...first, ...others].includes(leader) && { leader: nameOf(leader) }),
-    ...(fault.kind === 'partition' &&
-      rest.length > 1 && { detail: `a split into ${rest.length + 1} groups` }),
-    ...(id === 'closedPort' && 'port' in fault && fault.port !== 'all' && { detail: `${fault.port} port` }),
-    ...(isOfCall(fault) && { detail: callWords(fault) }),
+    ...parties,
+    ...(detail && { detail }),
+    clause: faultClause(fault, parties),
     fault: index,
   };
 }

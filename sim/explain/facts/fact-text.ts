@@ -29,7 +29,7 @@ export { callText, few, isOfMkdirp } from '../../model/trace/call-words.ts';
 export function faultText(cause: Cause): string {
   const { forMs } = cause;
   const clause = causeClause(cause).replace(
-    /^(?:the|another) /,
+    /^(?:the|an?|another|all|some|packets) /,
     (word) => word.charAt(0).toUpperCase() + word.slice(1),
   );
   return forMs === undefined ? clause : `${clause} for ${(forMs < 10 ? latencyText : duration)(forMs)}`;

@@ -42,14 +42,21 @@ const MAX_NAMES = 3;
 
 /** `zk3 (the leader) crashed`. Names and detail are text from the user. `isGroup`: `who` is one name for several. */
 export function causeClause(cause: Occurrence, isGroup = false): string {
-  const { id, sign, who, leader, others, detail = '', bytes = 0, limit = 0 } = cause;
+  const { id, sign, clause } = cause;
+  const says = sign === undefined || sign === 'unresolved' ? CAUSES[id].says : SIGNS[sign];
+  return clause ?? says?.(causeWords(cause, isGroup)) ?? CAUSES[id].meaning;
+}
+
+/** The fields of a cause as words that a clause can use. */
+export function causeWords(cause: Occurrence, isGroup: boolean): CauseWords {
+  const { who, leader, others, detail = '', bytes = 0, limit = 0 } = cause;
   const isOne = who.length === 1 && !isGroup;
   const names = (all: readonly string[]): string =>
     cutList(
       all.map((name) => (name === leader ? `${name} (the leader)` : name)),
       MAX_NAMES,
     );
-  const words = {
+  return {
     who: names(who),
     was: isOne ? 'was' : 'were',
     its: isOne ? 'its' : 'their',
@@ -59,8 +66,4 @@ export function causeClause(cause: Occurrence, isGroup = false): string {
     bytes: grouped(bytes),
     limit: grouped(limit),
   };
-  return (
-    (sign === undefined || sign === 'unresolved' ? CAUSES[id].says : SIGNS[sign])?.(words) ??
-    CAUSES[id].meaning
-  );
 }

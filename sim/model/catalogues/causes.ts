@@ -23,6 +23,8 @@ export interface Cause {
   readonly others?: readonly string[] | undefined;
   /** If a fault is the cause: its index in the run's array `faults`. */
   readonly fault?: number | undefined;
+  /** If a fault is the cause: what it did, with its parameters, such as `the disk of zk2 took 400ms per fsync`. */
+  readonly clause?: string | undefined;
   /** The request that has hit a limit, the reason that a server has given, a port, or the issue of a defect. */
   readonly detail?: string | undefined;
   /** For the cause `unresolved`: `oldAddress` if a host name resolved to an earlier pod, and otherwise `unresolved`. */
@@ -89,14 +91,8 @@ const PROCESSES = {
     ({ who, was }) => `${who} ${was} not ready, and therefore not in the DNS`,
     'publishNames',
   ),
-  slowCpu: mild(
-    down(
-      'The threads of a server had to wait for the CPU.',
-      ({ who }) => `the CPU of ${who} became slow`,
-      ...AGAINST_SLOWNESS,
-    ),
-  ),
-  wrongClock: mild(down('The clock of a server was wrong.', ({ who }) => `the clock of ${who} went wrong`)),
+  slowCpu: mild(down('The threads of a server had to wait for the CPU.', undefined, ...AGAINST_SLOWNESS)),
+  wrongClock: mild(down('The clock of a server was wrong.', undefined)),
   threadDied: down(
     'A thread of a server ended with an exception.',
     ({ who, detail }) => `the ${detail} of ${who} died`,
@@ -131,17 +127,11 @@ const NETWORK = {
   ),
   heldPackets: down(
     'The network held packets back, and delivered them late.',
-    ({ who, others }) => `the network began to hold back the traffic of ${who} with ${others}`,
+    undefined,
     ...AGAINST_SILENCE,
     ...AGAINST_SLOWNESS,
   ),
-  slowLink: mild(
-    down(
-      'Links were slow, or lost packets.',
-      ({ who, others }) => `the links of ${who} with ${others} became slow`,
-      ...AGAINST_SLOWNESS,
-    ),
-  ),
+  slowLink: mild(down('Links were slow, or lost packets.', undefined, ...AGAINST_SLOWNESS)),
   brokenConnection: down(
     'A connection broke, as when a firewall forgets it.',
     ({ who, others }) => `the connections of ${who} with ${others} broke`,

@@ -45,6 +45,7 @@ export const DATA_FAULTS = {
     ...DATA_LOSS,
     description: 'Stops the server and deletes its newest snapshot.',
     cause: 'damagedData',
+    clause: (who) => `the newest snapshot of ${who} was deleted`,
     parameters: { restartAfterMs },
     weight: 1,
     draw: drawLoss,
@@ -55,6 +56,7 @@ export const DATA_FAULTS = {
     description:
       'Stops the server and deletes its newest log file. Its newest snapshot may be newer than what is left.',
     cause: 'damagedData',
+    clause: (who) => `the newest log file of ${who} was deleted`,
     parameters: { restartAfterMs },
     weight: {
       never:
@@ -77,6 +79,7 @@ export const DATA_FAULTS = {
     description:
       'Stops the server and replaces its data directory by a copy of another server’s, except for `myid`.',
     cause: 'damagedData',
+    clause: (who) => `the data of ${who} was replaced with a copy from another server`,
     parameters: { source: required('server'), restartAfterMs },
     weight: 1,
     draw: (choose) => {
@@ -111,6 +114,7 @@ export const DATA_FAULTS = {
     ...DATA_LOSS,
     description: 'Stops the server and puts back the last backup of its data directory.',
     cause: 'damagedData',
+    clause: (who) => `the data of ${who} was restored from a backup`,
     needsEarlier: 'backup',
     parameters: { restartAfterMs },
     weight: 1,

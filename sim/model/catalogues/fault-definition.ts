@@ -68,7 +68,10 @@ export interface FaultDefinition<Fields = unknown> extends FaultTraits {
   readonly description: string;
   /** What it does to real servers. */
   readonly real: string;
-  /** Describes the fault in a report, if it has no `cause` or the words of its cause do not fit. */
+  /**
+   * Describes the fault in a report, if it has no `cause` or the words of its cause don't fit. A fault whose words
+   * depend on its parameters has them in `plan/text/fault-clause.ts` instead.
+   */
   readonly clause?: (who: string) => string;
   /**
    * What a fault of this kind is aimed at. `running…`: the fault has no effect on a process that is down. `links`: the

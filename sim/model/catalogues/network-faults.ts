@@ -55,7 +55,6 @@ export const NETWORK_FAULTS = {
     description:
       'The other servers fall into two halves that cannot reach each other; the target reaches both.',
     cause: 'partition',
-    clause: (who) => `some links between servers were cut (a bridge with ${who})`,
     targetKind: 'servers',
     effect: 'cuts',
     stopsServers: false,
@@ -134,6 +133,7 @@ export const NETWORK_FAULTS = {
     ...OBSTRUCTION,
     description: 'Holds back all packets from and to each target, as `hold` does.',
     cause: 'heldPackets',
+    clause: (who) => `all packets to and from ${who} were held back`,
     targetKind: 'processes',
     effect: 'suspends',
     stopsServers: true,
@@ -145,6 +145,7 @@ export const NETWORK_FAULTS = {
     ...OBSTRUCTION,
     description: 'Applies `clog` to the targets one by one. At its end, it frees them in another order.',
     cause: 'heldPackets',
+    clause: (who) => `the packets to and from ${who} were held back, starting at different times`,
     targetKind: 'processes',
     effect: 'slows',
     stopsServers: false,

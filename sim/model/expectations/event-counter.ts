@@ -1,4 +1,4 @@
-import { duration } from '../../kernel/numbers.ts';
+import { counted, duration } from '../../kernel/numbers.ts';
 import { timeText } from '../../kernel/quantities.ts';
 import { clockTime, fromMs } from '../../kernel/time.ts';
 import { FOR_EVER } from '../plan/plan-defaults.ts';
@@ -88,7 +88,10 @@ export class EventCounter {
   }
 
   #seen(): string {
-    const outside = this.#outside === 0 ? '' : `; ${timesText(this.#outside)} outside that time`;
+    const outside =
+      this.#outside === 0
+        ? ''
+        : ` (not counting ${counted(this.#outside, 'occurrence')} outside the expected period)`;
     return this.#counted() + outside + this.#later();
   }
 }

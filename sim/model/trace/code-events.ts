@@ -1,6 +1,6 @@
 import { timeText } from '../../kernel/quantities.ts';
 import type { Definitions } from './event-definition.ts';
-import { ifTrue, number, optional, text, uncaughtError, words } from './field-types.ts';
+import { derived, ifTrue, number, optional, text, uncaughtError, words } from './field-types.ts';
 import { hangOf } from './hangs.ts';
 import type { CodeEvent } from './trace-events.ts';
 
@@ -83,12 +83,15 @@ export const CODE_EVENTS: Definitions<CodeEvent> = {
     sentence: ({ check, because }) => `failed the check \`${check}\`: ${because}`,
   },
   codeEnded: {
-    fields: { error: optional(uncaughtError) },
+    fields: { error: optional(uncaughtError), isExit: derived },
     kind: 'clients',
     mattersTo: 'process',
-    isNarrated: true,
-    sentence: ({ error }) =>
-      error === undefined ? 'reached the end of its main code' : (hangOf(error) ?? `threw ${error}`),
+    // The event `crashed` follows an exit, and tells it.
+    isNarrated: ({ isExit }) => isExit !== true,
+    sentence({ error, isExit }) {
+      if (error === undefined) return isExit ? 'began to exit' : 'finished its main function';
+      return hangOf(error)?.replace('waits for ever', 'hung') ?? `failed with ${error}`;
+    },
   },
   fakeCalling: {
     fields: FAKE_CALL,

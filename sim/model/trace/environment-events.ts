@@ -1,24 +1,9 @@
-import type { ClientEvent } from '../../../protocol/client-events.ts';
-import { Reason } from '../../../protocol/reasons.ts';
-import { formatZxid, NO_TXNS } from '../../../protocol/zxid.ts';
+import { formatZxid } from '../../../protocol/zxid.ts';
 import { CALL_KINDS, callOf } from '../catalogues/call-faults.ts';
 import { FAULT_KINDS } from '../catalogues/fault-kinds.ts';
 import { counted, dataSize, grouped } from '../../kernel/numbers.ts';
-import { answeredRequest, requestName, resultText } from './call-words.ts';
-import { membersText, type Naming, packetName, sessionName, txnName } from './event-words.ts';
-import {
-  config,
-  derived,
-  flag,
-  list,
-  number,
-  optional,
-  party,
-  reply,
-  request,
-  text,
-  words,
-} from './field-types.ts';
+import { membersText, packetName } from './event-words.ts';
+import { config, derived, flag, list, number, optional, party, text, words } from './field-types.ts';
 import { packet } from './packet-kinds.ts';
 import { withReason } from './reason-words.ts';
 import type { PartyNames } from './party.ts';
@@ -26,92 +11,11 @@ import type { EventOf, EnvironmentEvent } from './trace-events.ts';
 import type { Definitions } from './event-definition.ts';
 import { REFUSAL_REASONS, REFUSALS } from '../catalogues/refusals.ts';
 
-function keeperStateText(
-  { state, sessionId, server, reason }: Omit<EventOf<'keeperState'>, 'type'>,
-  naming: Naming,
-): string {
-  const session = sessionName(naming, sessionId);
-  const host = server.replace(/:\d+$/, '');
-  const withSession = session === 'its session' ? '' : ` with ${session}`;
-  switch (state) {
-    case 'SyncConnected':
-      return `connected to ${host}${withSession}`;
-    case 'ConnectedReadOnly':
-      return `connected read-only to ${host}${withSession}`;
-    case 'Disconnected':
-      return `was disconnected${withReason(reason)}`;
-    case 'Expired':
-      if (reason === Reason.NOT_HEARD)
-        return `gave up ${session} as expired: it hadn't heard from a server in time`;
-      return `was told that ${session} had expired`;
-    case 'Closed':
-      return `closed ${session}`;
-    case 'AuthFailed':
-      return 'got AuthFailed: the server refused its credentials';
-  }
-}
-
 const CONNECT_FAILURES = {
   refused: 'connection refused',
   timeout: 'timeout',
   unresolved: "the name didn't resolve",
   oldAddress: 'timeout at its old IP address',
-};
-
-export const CLIENT_EVENTS: Definitions<ClientEvent> = {
-  invoked: {
-    fields: { op: number, body: request },
-    kind: 'clients',
-    isFrequent: true,
-    // The number links the call to its answer, unless the answer can name the request.
-    sentence: ({ op, body }, naming) =>
-      `called ${requestName(body)}${naming.request ? '' : ` as operation ${op}`}`,
-  },
-  answered: {
-    fields: {
-      op: number,
-      xid: number,
-      err: number,
-      sent: flag,
-      zxid: number,
-      sessionId: text,
-      body: optional(reply),
-    },
-    kind: 'clients',
-    isFrequent: true,
-    sentence(answer, naming) {
-      const request = naming.request?.(answer.op);
-      const from = request === undefined ? `operation ${answer.op}` : answeredRequest(request, answer);
-      return `got ${resultText(answer)} from ${from}${answer.zxid > NO_TXNS ? `, at ${formatZxid(answer.zxid)}` : ''}`;
-    },
-  },
-  watchEvent: {
-    fields: {
-      eventType: words(['NodeCreated', 'NodeDeleted', 'NodeDataChanged', 'NodeChildrenChanged']),
-      path: text,
-      zxid: number,
-      watches: number,
-    },
-    kind: 'clients',
-    isFrequent: true,
-    sentence({ eventType, path, zxid, watches }, naming) {
-      const txn = zxid > NO_TXNS ? naming.txn?.(zxid) : undefined;
-      const event = `the watch event ${eventType} ${path}${txn ? ` for ${txnName(naming, txn)}` : ''}`;
-      return watches === 0 ? `had no watcher for ${event}` : `got ${event}`;
-    },
-  },
-  keeperState: {
-    fields: {
-      state: words(['SyncConnected', 'ConnectedReadOnly', 'Disconnected', 'Expired', 'Closed', 'AuthFailed']),
-      sessionId: text,
-      server: text,
-      reason: text,
-    },
-    kind: 'sessions',
-    mattersTo: 'process',
-    isNarrated: true,
-    sentence: keeperStateText,
-  },
 };
 
 const FAULT = { kind: words(FAULT_KINDS), text, cause: text, struck: list(number) };
@@ -207,9 +111,10 @@ export const ENVIRONMENT_EVENTS: Definitions<EnvironmentEvent> = {
     kind: 'faults',
     mattersTo: 'process',
     isNarrated: true,
+    // Restarts, rollouts and probes end a process with this event too, so it doesn't say "crashed".
     sentence({ lost, isExit, isAbnormal, hasLostPower }) {
       if (isExit) return isAbnormal ? 'exited with an error' : 'exited';
-      return `${hasLostPower ? 'lost power' : 'crashed'}${lost > 0 ? `, and lost ${counted(lost, 'unflushed txn')}` : ''}`;
+      return `${hasLostPower ? 'lost power' : 'went down'}${lost > 0 ? `, and lost ${counted(lost, 'unflushed txn')}` : ''}`;
     },
     note: ({ lost }) => (lost > 0 ? `CRASHED, ${counted(lost, 'txn')} lost` : 'CRASHED'),
   },
@@ -277,10 +182,11 @@ export const ENVIRONMENT_EVENTS: Definitions<EnvironmentEvent> = {
     note: () => 'has loaded its data',
   },
   logFlushed: {
-    fields: { zxid: number },
+    fields: { zxid: number, isUnsynced: derived },
     kind: 'disk',
     isFrequent: true,
-    sentence: ({ zxid }) => `flushed its log up to ${formatZxid(zxid)}`,
+    sentence: ({ zxid, isUnsynced }) =>
+      `flushed its log up to ${formatZxid(zxid)}${isUnsynced ? ' without an fsync' : ''}`,
   },
   logTruncated: {
     fields: { zxid: number },
@@ -345,7 +251,7 @@ export const ENVIRONMENT_EVENTS: Definitions<EnvironmentEvent> = {
     kind: 'faults',
     mattersTo: 'process',
     isNarrated: true,
-    sentence: ({ what }) => `had its data damaged: ${what}`,
+    sentence: ({ what }) => `had its data files changed by a fault: ${what}`,
     note: ({ what, before, lastZxid, refuses }) =>
       refuses
         ? `DATA: ${what}, unreadable`

@@ -4,7 +4,8 @@ import type { EventDefinition, Definitions } from './event-definition.ts';
 import type { Lookups } from './event-words.ts';
 import { SERVER_EVENTS } from './server-events.ts';
 import { CODE_EVENTS } from './code-events.ts';
-import { CLIENT_EVENTS, ENVIRONMENT_EVENTS } from './environment-events.ts';
+import { CLIENT_EVENTS } from './client-events.ts';
+import { ENVIRONMENT_EVENTS } from './environment-events.ts';
 import { STREAM_EVENTS } from './stream-events.ts';
 import { SUPERVISOR_EVENTS } from './supervision.ts';
 

@@ -144,14 +144,14 @@ export interface RunResult {
 export interface WaitingClient {
   /** The client that was waiting at the end. If it waited for several things, the entry describes the latest. */
   readonly client: string;
-  /** What the client waited for: a watch, a reply or a timer, such as `its watch on /ready`. */
+  /** What the client waited for: a watch, a reply, a timer or a polled znode, such as `its watch on /ready`. */
   readonly for: string;
   /** When the wait began. */
   readonly sinceMs: number;
   /** The source location of the wait, if it is known: `/project/lock.ts:31:15`. */
   readonly place?: string;
-  /** The event that would have ended the wait, such as `creating /ready`. */
-  readonly endedBy: string;
+  /** If the client polled the znode in `for`: how many requests it had sent for it since `sinceMs`. */
+  readonly polls?: number;
   /** `{rule, lines}`: why the wait looks like a hang, by a rule of `code-progresses`. It breaks no promise. */
   readonly suspicion?: { readonly rule: string; readonly lines: readonly string[] };
 }

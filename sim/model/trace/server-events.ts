@@ -163,7 +163,7 @@ export const SERVER_EVENTS: Definitions<ServerEvent> = {
     sentence: ({ epoch, acks, lastZxid, standalone }, naming) =>
       standalone
         ? `continued standalone from ${formatZxid(lastZxid)}`
-        : `became the leader of epoch ${epoch}, with the quorum ${serverNames(naming, acks)}`,
+        : `became the leader of epoch ${epoch}, counting ${serverNames(naming, acks)} as its quorum`,
     note: ({ epoch, standalone }) =>
       standalone ? undefined : { text: `leads epoch ${epoch}`, shorter: [`epoch ${epoch}`], isPhase: true },
   },
@@ -341,10 +341,12 @@ export const SERVER_EVENTS: Definitions<ServerEvent> = {
       `closed a connection of ${sessionName(naming, sessionId)} after a request failed with SESSIONMOVED`,
   },
   sessionAttached: {
-    fields: { sessionId: text, timeOut: number, isNew: flag },
+    fields: { sessionId: text, timeOut: number, isNew: flag, askedTimeOut: derived },
     kind: 'sessions',
-    sentence: ({ sessionId, timeOut, isNew }, naming) =>
-      `${isNew ? 'opened' : 'resumed'} ${sessionName(naming, sessionId)} (timeout ${timeText(timeOut)})`,
+    sentence({ sessionId, timeOut, isNew, askedTimeOut }, naming) {
+      const asked = askedTimeOut === undefined ? '' : `, instead of the requested ${timeText(askedTimeOut)}`;
+      return `${isNew ? 'opened' : 'resumed'} ${sessionName(naming, sessionId)} (timeout ${timeText(timeOut)}${asked})`;
+    },
   },
   sessionRefused: {
     fields: { sessionId: text, reason: text },

@@ -8,22 +8,22 @@ import type { SupervisorEvent } from './trace-events.ts';
 
 export type ProbeFailure = Extract<SupervisorEvent, { type: 'probeFailed' }>['why'];
 
-/** Why a probe fails, in words that can follow "because". */
+/** Why a probe failed, as a clause. */
 export const PROBE_FAILURES: Readonly<Record<ProbeFailure, string>> = {
-  loading: 'it is loading its data',
-  portClosed: 'its client port is closed',
-  timeout: 'it does not answer in time',
-  whitelist: 'the word of the probe is not in 4lw.commands.whitelist',
-  noLeader: 'it has no leader',
-  synchronizing: 'it is still synchronizing',
+  loading: 'it was loading its data',
+  portClosed: 'its client port was closed',
+  timeout: "it didn't answer in time",
+  whitelist: 'the word of the probe was not in 4lw.commands.whitelist',
+  noLeader: 'it had no leader',
+  synchronizing: "it had a role, but wasn't serving clients",
 };
 
 /** Why a rollout or an ordered start waits for a server. */
 export const WAIT_REASONS = {
   ...PROBE_FAILURES,
-  down: 'it is down',
-  notProbed: 'its probes have not passed yet',
-  minReady: '`minReady` is not over',
+  down: 'it was down',
+  notProbed: 'its probes had not passed yet',
+  minReady: '`minReady` was not over',
 };
 
 export type AwaitedReason = keyof typeof WAIT_REASONS;
@@ -44,7 +44,7 @@ export interface Unfinished {
 
 const MAX_AWAITED = 3;
 
-/** `since 10.0 s it waited for zk3 (it has no leader)` */
+/** `since 10.0 s it waited for zk3 (it had no leader)` */
 export function waitText({ sinceMs, waitsFor }: Unfinished): string {
   if (waitsFor.length === 0) return 'its next step was just due';
   return `since ${duration(sinceMs)} it waited for ${awaitedText(waitsFor)}`;
@@ -112,7 +112,7 @@ export const SUPERVISOR_EVENTS: Definitions<SupervisorEvent> = {
     fields: {},
     kind: 'faults',
     isNarrated: true,
-    sentence: () => 'was held back until the servers with lower numbers were ready',
+    sentence: () => 'was held back, to wait for the servers with lower numbers',
     note: () => 'held back',
   },
   rolloutEnded: {

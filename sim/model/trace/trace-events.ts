@@ -82,8 +82,8 @@ export type EnvironmentEvent =
   | { readonly type: 'deadlock'; readonly threads: string }
   /** A real server refuses the TLS or SASL handshake with another server. */
   | RefusalEvent
-  /** All log records up to `zxid` are durable on this server. */
-  | { readonly type: 'logFlushed'; readonly zxid: Zxid }
+  /** All log records up to `zxid` are durable on this server, unless forceSync is off (`isUnsynced`). */
+  | { readonly type: 'logFlushed'; readonly zxid: Zxid; readonly isUnsynced?: true }
   /** This server's log now ends at `zxid`. */
   | { readonly type: 'logTruncated'; readonly zxid: Zxid }
   | { readonly type: 'logsDeleted' }
@@ -248,8 +248,8 @@ export type CodeEvent =
   | { readonly type: 'rested'; readonly rest: WaitState }
   /** A check of the user's own has found a contradiction in what clients have reported. */
   | { readonly type: 'contradicted'; readonly check: string; readonly because: string }
-  /** The code has returned, or has thrown `error`. */
-  | { readonly type: 'codeEnded'; readonly error: string | undefined }
+  /** The code has returned, has failed with `error`, or has ended its own process (`isExit`). */
+  | { readonly type: 'codeEnded'; readonly error: string | undefined; readonly isExit?: true }
   | FakeEvent;
 
 export interface RefusalEvent {

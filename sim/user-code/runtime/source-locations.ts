@@ -48,6 +48,12 @@ function fromProject(location: string | undefined): string | undefined {
 
 export const isInLibrary = (location: string): boolean => location.includes('/node_modules/');
 
+/** Whether the innermost frame outside of Zabsim and Node is the user's own code, and not a library. */
+export function isCalledByUser(call: Error): boolean {
+  const [location] = locationsIn(call);
+  return location !== undefined && !isInLibrary(location);
+}
+
 /** Whether the innermost frame outside of Zabsim belongs to Node itself, or is missing. */
 export function isCalledByNode({ stack = '' }: Error): boolean {
   const caller = stack.split('\n').find((line) => /^\s*at (?:.* \()?node:/.test(line) || isOutside(line));

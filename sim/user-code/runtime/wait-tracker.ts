@@ -2,7 +2,7 @@ import { fromMs, type Micros, micros } from '../../kernel/time.ts';
 import type { CodeAction } from '../../model/plan/client-plan.ts';
 import type { WaitState } from '../../model/trace/trace-events.ts';
 import type { Awaited } from '../../model/plan/client-code.ts';
-import { captureCall, recordCall, userLocation } from './source-locations.ts';
+import { captureCall, isCalledByUser, recordCall, userLocation } from './source-locations.ts';
 
 type Settle = (value: unknown) => void;
 export type Executor = (resolve: Settle, reject: Settle) => void;
@@ -269,8 +269,9 @@ export class WaitTracker {
     );
   }
 
+  /** What the user's code waits for. A library's timers, such as the one for its pings, don't count. */
   get awaited(): Awaited {
-    const timer = [...this.#timers.values()].at(-1);
+    const timer = [...this.#timers.values()].findLast(({ call }) => isCalledByUser(call));
     const { call, since } = timer ??
       this.#pending.at(-1) ?? { call: this.#lastRequest?.call, since: this.#now };
     return { since, until: timer?.until, place: call && userLocation(call) };

@@ -1,6 +1,7 @@
 import type { ServerSettings } from '../../../protocol/settings.ts';
 import type { DiskWrite } from '../../../protocol/host.ts';
 import type { Sid } from '../../../protocol/ids.ts';
+import type { Zxid } from '../../../protocol/zxid.ts';
 import { type Distribution, typicalMs } from '../../kernel/distributions.ts';
 import type { EventQueue, Scheduled } from '../../kernel/event-queue.ts';
 import { SameInstantCounter, type KeyedDraws } from '../../kernel/keyed-draws.ts';
@@ -262,6 +263,12 @@ export abstract class Device {
     const isUnsynced = kind === 'flush' && !this.forceSync;
     const duration = isUnsynced ? UNSYNCED_FLUSH : fsync + this.transferTime(bytes) + fromMs(serializationMs);
     return micros(this.refusesData ? Math.max(duration, FASTEST_FAILURE) : duration);
+  }
+
+  protected recordFlush(zxid: Zxid): void {
+    this.record(
+      this.forceSync ? { type: 'logFlushed', zxid } : { type: 'logFlushed', zxid, isUnsynced: true },
+    );
   }
 
   protected record(event: TraceEvent): void {

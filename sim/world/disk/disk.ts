@@ -99,7 +99,7 @@ export class Disk extends Device implements ServerDisk {
       bytes: this.#takeUnflushedBytes(),
       fsyncs,
       steps: [() => logs.flush(end, this.forceSync ? undefined : this.now)],
-      done: () => this.record({ type: 'logFlushed', zxid: hiddenZxid ?? logs.lastFlushed }),
+      done: () => this.recordFlush(hiddenZxid ?? logs.lastFlushed),
       fails: () => failures !== this.#logFailures || this.refusesData,
       failed: () => {
         if (failures === this.#logFailures) this.#breakLog();

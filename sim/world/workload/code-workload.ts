@@ -258,7 +258,7 @@ export class CodeWorkload {
       case 'setAlarm':
         return this.#host.setAlarm(action.ms);
       case 'emit':
-        return this.#host.emit(action.event);
+        return this.#host.emit(withExit(action.event, ofTurn));
       case 'catchSigterm':
         this.#catchesSigterm = true;
         return;
@@ -330,3 +330,12 @@ const isUrgent = (action: CodeAction): boolean =>
 
 const isFailure = (action: CodeAction): boolean =>
   action.do === 'emit' && action.event.type === 'codeEnded' && action.event.error !== undefined;
+
+/** Marks the end of the code as an exit if the process exits in the same turn. Stored actions don't have this mark. */
+const withExit = (
+  event: CodeEvent | RefusalEvent,
+  ofTurn: readonly CodeAction[],
+): CodeEvent | RefusalEvent =>
+  event.type === 'codeEnded' && event.error === undefined && ofTurn.some((action) => action.do === 'exit')
+    ? { ...event, isExit: true }
+    : event;

@@ -264,7 +264,10 @@ describe('a property that fails', () => {
   });
 
   it.each([
-    ['expire', 'at 261ms, another process took over the session of alice'],
+    [
+      'expire',
+      'at 261ms, Zabsim began to expire the session of alice, by closing it from another connection',
+    ],
     ['hold', 'the answer to the 3rd write is lost'],
     ['pause', 'at the first read, that process was paused for 1ms'],
   ])('over a fault `%s` shrinks to that fault, and names it in a sentence', async (kind, sentence) => {

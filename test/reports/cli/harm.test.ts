@@ -103,7 +103,12 @@ it('the picture gives a leader its quorum after observers have become voters', a
 
 it.each([
   ['a split into three', 'partition: [[zk1], [zk2], [zk3]], for: 12s', '', 'a split into 3 groups'],
-  ['a closed session', 'expire: app', '', 'Why 5.0 s Another process took over the session of app.'],
+  [
+    'a closed session',
+    'expire: app',
+    '',
+    'Why 5.0 s Zabsim began to expire the session of app, by closing it from another connection.',
+  ],
   ['a pause', 'pause: all, for: 3s', '{ latency: writes, atMost: 1s }', 'were paused for 3.0 s'],
   ['an own text', 'expire: app', '{ session: Expired, times: 0, text: it stays }', 'missed `it stays`'],
 ])('the report of %s fits it', async (_, fault, wish, words) => {

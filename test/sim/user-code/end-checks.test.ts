@@ -50,9 +50,9 @@ it.each(['checks', 'endChecks'])(
       [kind]: { own: () => 'no status in /job.' },
     });
     const steps = promises.find(({ name }) => name === 'own')?.story?.steps ?? [];
-    expect(steps[0]).toMatchObject({ who: 'writer', text: 'creates /job' });
+    expect(steps[0]).toMatchObject({ who: 'writer', text: 'created /job' });
     expect(steps[0]?.place).toMatch(/end-checks\.test\.ts:\d+/);
-    expect(steps.map(({ text }) => text)).toContain("sets /job to 'v29' (version 30)");
+    expect(steps.map(({ text }) => text)).toContain("set /job to 'v29' (version 30)");
   },
 );
 

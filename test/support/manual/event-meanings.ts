@@ -385,5 +385,5 @@ export const EVENT_MEANINGS: { readonly [Type in TraceEventType]: Meaning<Type> 
   ],
   contradicted: ['code', 'A check of your own has found a contradiction.', { because: 'its message' }],
   endChecked: ['simulator', 'A check of your own has judged the end of the run.'],
-  codeEnded: ['code', "The client's function has returned or thrown."],
+  codeEnded: ['code', "The client's function has returned or thrown, or the code has ended its process."],
 };

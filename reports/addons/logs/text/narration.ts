@@ -25,10 +25,13 @@ export const narrated = ({ event, ...record }: LogRecord, { isStandalone }: Inci
 function ofEvent(event: TraceEvent, party: LogRecord['party']): Narration {
   if (event.type === 'zabState' || event.type === 'paused' || event.type === 'resumed') return { event };
   if (event.type === 'fault') return { event, text: `Fault: ${event.text}` };
-  if (event.type === 'faultEnded') return { event, text: `The fault ends: ${event.text}` };
+  if (event.type === 'faultEnded') return { event, text: `Fault ended: ${event.text}` };
   // Some releases do not log who supports the leader.
   if (event.type === 'established' && event.acks.length === 0)
-    return { event, text: `leads epoch ${event.epoch}` };
+    return { event, text: `became the leader of epoch ${event.epoch}` };
+  // The logs may not tell which role the server had before, so the sentence doesn't name it.
+  if (event.type === 'state')
+    return { event, text: eventText({ ...event, from: 'LOOKING' }, party, serverName) };
   return { event, text: eventText(event, party, serverName) };
 }
 
@@ -41,19 +44,19 @@ const logNote = (note: Note | string, text: string): Narration => ({
 const band = (text: string): Narration => logNote(text, sentence(text));
 
 const INFERENCES: Readonly<Record<Inference, readonly [note: string, text: string]>> = {
-  follows: ['follows', 'is a follower'],
-  leads: ['leads', 'is the leader'],
-  standalone: ['standalone', 'runs standalone'],
-  down: ['down', 'is down'],
-  silent: ['silent', 'is silent'],
-  runsAgain: ['runs again', 'runs again'],
-  unknown: ['unknown', 'is in a state that the logs do not tell'],
+  follows: ['follows', 'was a follower'],
+  leads: ['leads', 'was the leader'],
+  standalone: ['standalone', 'ran standalone'],
+  down: ['down', 'was down'],
+  silent: ['silent', 'was silent'],
+  runsAgain: ['runs again', 'ran again'],
+  unknown: ['unknown', 'was in a state that the logs do not tell'],
 };
 
 const SYNCS = {
-  DIFF: 'gets the txns that it lacks from the leader (DIFF)',
-  TRUNC: 'removes txns that the leader does not have from its log (TRUNC)',
-  SNAP: "gets the leader's whole tree (SNAP)",
+  DIFF: 'got the txns that it lacked from the leader (DIFF)',
+  TRUNC: 'removed txns that the leader did not have from its log (TRUNC)',
+  SNAP: "got the leader's whole tree (SNAP)",
 };
 
 function ofObservation(seen: LogObservation, isStandalone: boolean): Narration {
@@ -67,28 +70,28 @@ function ofObservation(seen: LogObservation, isStandalone: boolean): Narration {
       };
     }
     case 'serves':
-      return logNote({ text: 'serving', isPhase: true }, 'serves clients');
+      return logNote({ text: 'serving', isPhase: true }, 'began to serve clients');
     case 'leadsUnknownEpoch':
-      return logNote({ text: 'leads', isPhase: true }, 'has a quorum, and leads');
+      return logNote({ text: 'leads', isPhase: true }, 'became the leader');
     case 'sync':
       return logNote(seen.mode, SYNCS[seen.mode]);
     case 'sessionsOverdue': {
       const sessions = counted(seen.count, 'session');
-      return logNote(`${sessions} overdue`, `finds ${sessions} overdue, and tries to commit the expiry`);
+      return logNote(`${sessions} overdue`, `found ${sessions} overdue, and tried to commit the expiry`);
     }
     case 'slowFsync':
-      return logNote(`fsync took ${lengthText(seen.ms)}`, `has waited ${lengthText(seen.ms)} for its disk`);
+      return logNote(`fsync took ${lengthText(seen.ms)}`, `waited ${lengthText(seen.ms)} for its disk`);
     case 'dropsFollower':
       return logNote(
         'drops a follower',
-        'drops a follower that has not acknowledged a proposal within syncLimit',
+        'dropped a follower that had not acknowledged a proposal within syncLimit',
       );
     case 'noData':
-      return logNote('cannot load its data', `cannot load its data${error}`);
+      return logNote('cannot load its data', `couldn't load its data${error}`);
     case 'exited':
-      return logNote('EXITS', `ends its process${error}`);
+      return logNote('EXITS', `exited${error}`);
     case 'readOnly':
-      return logNote('read-only', 'answers reads, because it has no leader');
+      return logNote('read-only', 'began to serve read-only clients');
     case 'splitBrain':
       return band(
         `split brain: ${servers(seen.split.sides.flatMap(({ leader }) => leader ?? []))} both lead`,

@@ -115,11 +115,19 @@ export class Exchanges {
     connection: ConnectionId,
     { sessionId, timeOut }: Extract<Packet, { type: 'connectResponse' }>,
   ): void {
-    const asked = this.#connectRequests.get(connection)?.sessionId ?? NO_SESSION;
+    const { sessionId: asked = NO_SESSION, timeOut: askedTimeOut = timeOut } =
+      this.#connectRequests.get(connection) ?? {};
+    const isNew = asked === NO_SESSION;
     this.#connectRequests.delete(connection);
     this.#init.host.emit(
       timeOut > 0
-        ? { type: 'sessionAttached', sessionId, timeOut, isNew: asked === NO_SESSION }
+        ? {
+            type: 'sessionAttached',
+            sessionId,
+            timeOut,
+            isNew,
+            ...(isNew && askedTimeOut !== timeOut && { askedTimeOut }),
+          }
         : { type: 'sessionRefused', sessionId: asked, reason: 'expired' },
     );
   }

@@ -212,7 +212,7 @@ export class RealDisk extends Device {
       this.#unflushed = this.#unflushed.filter((record) => !covered.has(record));
       if (!this.forceSync) this.#cache([...covered]);
       const zxid = [...covered].at(-1)?.zxid;
-      if (zxid !== undefined) this.record({ type: 'logFlushed', zxid: (this.flushedZxid = zxid) });
+      if (zxid !== undefined) this.recordFlush((this.flushedZxid = zxid));
       writing.done();
     };
     const bytes = sum(covered, ({ start, end }) => end - start);

@@ -27,7 +27,7 @@ interface SectionOverlap {
 }
 
 const NO_CAUSE =
-  '`overlap` does not apply: neither had anything to learn, such as the loss of its session or its connection';
+  '`overlap` does not apply: neither client had just been disrupted, for example by losing its session or connection';
 
 const BYPASSED =
   "`overlap` does not apply: another client changed the holder's znode, and the holder neither watches nor polls it";

@@ -15,7 +15,7 @@ import { isSession } from '../state/model/argument-rules.ts';
 import { type Application, lockPathOf, type WatchRequest } from '../state/application.ts';
 import { type Hang, Suspicions } from './suspicions.ts';
 
-interface Wait extends Pick<WaitingClient, 'for' | 'endedBy'> {
+interface Wait extends Pick<WaitingClient, 'for' | 'polls'> {
   readonly since: Micros;
   /** The request whose source location is the location of the wait. */
   readonly body?: RequestBody;
@@ -112,13 +112,17 @@ export const mayWaitAdvice = (path: string): string =>
 export const waitingText = (client: WaitingClient): string =>
   [waitLine(client), ...(client.suspicion?.lines ?? [])].join('\n  ');
 
-const waitLine = ({ client, for: what, sinceMs, place, endedBy }: WaitingClient): string =>
-  `${client} has waited since ${clockTime(fromMs(sinceMs))} for ${what}${place === undefined ? '' : `, at ${place}`}; ${endedBy} would end that`;
+function waitLine({ client, for: what, sinceMs, place, polls }: WaitingClient): string {
+  const since = `since ${clockTime(fromMs(sinceMs))}`;
+  const did =
+    polls === undefined ? `waited ${since} for ${what}` : `polled ${what} ${since}, with ${polls} requests`;
+  return `${client} has ${did}${place === undefined ? '' : `, at ${place}`}`;
+}
 
 /**
  * Describes what each client with code waits for now. The first of these that applies is named:
  *
- * 1. another answer to a request that the client keeps repeating;
+ * 1. a znode that the client polls;
  * 2. the answer to an open request;
  * 3. a timer, or a watch that was set after that timer;
  * 4. a watch, events, or a `Promise` of its own.
@@ -173,7 +177,6 @@ function isHeartbeat(client: Application, body: RequestBody): boolean {
 
 const answerWait = (body: RequestBody, since: Micros): Wait => ({
   for: `the answer to ${requestText(body)}`,
-  endedBy: 'a reply or a lost connection',
   since,
   body,
 });
@@ -183,11 +186,11 @@ function timerWait(
   { since, until }: { readonly since: Micros; readonly until: Micros },
   context: CheckerContext,
 ): Wait {
-  const timer = { for: 'a timer', endedBy: `its expiry at ${clockTime(until)}`, since };
+  const timer = { for: `a timer that ends at ${clockTime(until)}`, since };
   const watch = client.currentWatch;
   if (watch === undefined || watch.at <= since) return timer;
   const wait = watchWait(watch, context);
-  return { ...wait, endedBy: `${wait.endedBy}, or its timer at ${clockTime(until)},` };
+  return { ...wait, for: `${wait.for}, or ${timer.for}` };
 }
 
 /**
@@ -204,13 +207,7 @@ function pollingWait(client: Application, context: CheckerContext): Wait | undef
   const { since, count } = attempts;
   if (isHeartbeat(client, body)) return undefined;
   if (context.now - at > at - since) return undefined;
-  const asked = refused?.body ?? body;
-  return {
-    for: `another answer to ${requestText(asked)} (${count} requests so far)`,
-    endedBy: refused === undefined ? `a change of ${path}` : `deleting ${nodeText(path, context)}`,
-    since,
-    body: asked,
-  };
+  return { for: nodeText(path, context), polls: count, since, body: refused?.body ?? body };
 }
 
 /**
@@ -226,11 +223,9 @@ function idleWait(client: Application, context: CheckerContext, isSuspected: boo
   if (watch !== undefined)
     return isPassed(watch, client) && !isSuspected ? undefined : watchWait(watch, context);
   if ((client.returnedAt !== undefined && !isSuspected) || waitState === 'works') return undefined;
-  if (waitState === 'listens')
-    return { for: 'events, with no watch set', endedBy: 'only an event that it listens to', since };
+  if (waitState === 'listens') return { for: 'events, with no watch set', since };
   return {
-    for: 'a promise of its own, with no watch set',
-    endedBy: waitState === 'stuck' ? 'nothing' : 'only an event of its session',
+    for: `a promise of its own, with no watch ${waitState === 'stuck' ? 'or listener ' : ''}set`,
     since,
   };
 }
@@ -240,15 +235,9 @@ const isPassed = ({ at }: WatchRequest, { waitState, progressedAt }: Application
   waitState === 'works' && at < progressedAt;
 
 function watchWait({ kind, path, err, at: since, body }: WatchRequest, context: CheckerContext): Wait {
-  const wait = (what: string, endedBy: string): Wait => ({
-    for: `its watch on ${what}`,
-    endedBy,
-    since,
-    body,
-  });
-  if (kind === 'children') return wait(`the children of ${path}`, 'creating or deleting a child');
-  if (err === ErrorCode.NONODE) return wait(path, `creating ${path}`);
-  return wait(path, `changing or deleting ${nodeText(path, context)}`);
+  const wait = (what: string): Wait => ({ for: `its watch on ${what}`, since, body });
+  if (kind === 'children') return wait(`the children of ${path}`);
+  return wait(err === ErrorCode.NONODE ? `the creation of ${path}` : nodeText(path, context));
 }
 
 /** The path with the owner of the znode: `/lock (an ephemeral of alice)`. */

@@ -8,6 +8,8 @@ import {
   whileConnected,
   whileInSession,
 } from '../chances.ts';
+import { counted } from '../../../kernel/numbers.ts';
+import { failed } from '../../trace/outcome.ts';
 import type { Definition, Judge } from '../definition.ts';
 import { EventCounter } from '../event-counter.ts';
 import type { RunObserver } from '../run-observer.ts';
@@ -61,7 +63,12 @@ const judgeExpiries: Judge<SessionStates> = (expectation, run) => {
     const counter = new EventCounter(expectation, run);
     for (const atMs of [...times, ...unheard.values()].sort((a, b) => a - b))
       counter.add(atMs, counter.count < expectation.min && atMs >= run.endMs);
-    return counter.decide(chance(end));
+    const decision = counter.decide(chance(end));
+    const silent = [...unheard.values()].filter((atMs) => isInWindow(expectation, atMs)).length;
+    if (counter.count <= expectation.max || decision.outcome !== 'failed' || silent === 0) return decision;
+    return failed(
+      `${decision.why}; that counts ${counted(silent, 'expiry', 'expiries')} that the client never heard of`,
+    );
   };
 };
 

@@ -19,6 +19,7 @@ import { ErrorCode } from '../../../../protocol/errors.ts';
 import type { ClientHost, ClientProcess } from '../../../../protocol/host.ts';
 import { type ConnectionId, NO_SESSION, type SessionId } from '../../../../protocol/ids.ts';
 import type { Handshake, Packet } from '../../../../protocol/packets.ts';
+import { Reason } from '../../../../protocol/reasons.ts';
 import { NO_TXNS, type Zxid } from '../../../../protocol/zxid.ts';
 import { withBytes } from '../packet-bytes.ts';
 
@@ -134,12 +135,12 @@ export class ClientProxy implements ClientProcess {
 
   login(request: ConnectPacket): void {
     if (this.session !== undefined && request.sessionId !== this.#sessionId)
-      this.#end('Closed', 'its client has opened another one');
+      this.#end('Closed', Reason.REPLACED);
     this.#transmit(request);
   }
 
   forgetSession(): void {
-    if (this.session !== undefined) this.#end('Expired', 'its client has not come back');
+    if (this.session !== undefined) this.#end('Expired', Reason.NOT_BACK);
   }
 
   /**

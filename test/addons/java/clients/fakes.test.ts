@@ -83,8 +83,8 @@ describe('a shared fake', () => {
     expect(failuresOf(result)).toEqual(['code-survives: invoice 1 was sent twice']);
     const place: unknown = expect.stringMatching(/^SharingTest.java:\d+$/);
     expect(result.promises.find(isBroken)?.story?.steps.filter(({ isOfFake }) => isOfFake)).toMatchObject([
-      { text: 'calls Mailer.send(1)', place },
-      { text: 'begins to call Mailer.send(1)', place },
+      { text: 'called Mailer.send(1)', place },
+      { text: 'began to call Mailer.send(1)', place },
     ]);
   });
 

@@ -461,7 +461,7 @@ describe('the evidence', () => {
   });
 
   it.each([
-    ['heartbeat, within', /^a has waited .* another answer to exists \/ /],
+    ['heartbeat, within', /^a has polled \/ since /],
     ['heartbeat, within, sleep, report, within', /^$/],
     ['watch, within, sleep, report, within', /^$/],
     ['within, block', new RegExp(`^the thread "main-EventThread" of a waits .*${lineOf('blocks')}`)],

@@ -20,7 +20,7 @@ export function exploringTests(driver: PageDriver): void {
     const labels = (): Promise<readonly string[]> => runs().getByRole('tab').allTextContents();
     await expect.poll(labels).toEqual(['✘ with the defect', '✔ repaired']);
     await driver.page.getByRole('button', { name: /^The runs diverge at 4\.\d+ s$/ }).click();
-    await driver.page.getByText('synchronizes zk3: TRUNC').waitFor();
+    await driver.page.getByText(/chose TRUNC.* for zk3/).waitFor();
   });
 
   it('shows what is wrong with a written fault, and runs a correct one beside the first run', async () => {
@@ -44,7 +44,7 @@ export function exploringTests(driver: PageDriver): void {
     await driver.page.getByRole('heading', { name: /The write 0x100000020 took/ }).waitFor();
     const write = await driver.page.getByRole('region', { name: 'One write' }).innerText();
     expect(write).toMatch(/(create|setData) \/.*writes the txn to its disk/s);
-    await driver.page.getByRole('button', { name: /slave02 proposes 0x100000020/ }).click();
+    await driver.page.getByRole('button', { name: /slave02 proposed .*0x100000020/ }).click();
     await expect.poll(moment).toMatch(/^3\.42/);
   });
 

@@ -78,7 +78,7 @@ const CASES: readonly Case[] = [
     hidden: 26,
     heading: /^✘ The clients' code let two clients into one critical section\./,
     topLane: 'worker-1',
-    fault: 'another process took over the session of worker-2',
+    fault: 'Zabsim began to expire the session of worker-2, by closing it from another connection',
     reason: 'was deleted with the closed session of worker-2',
   },
 ];

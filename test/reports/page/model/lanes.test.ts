@@ -25,6 +25,15 @@ describe('the lanes', () => {
     expect(rolesAt(first, 10)).toEqual(['FOLLOWING', 'LEADING', 'DOWN']);
   });
 
+  it("show that a follower which has stopped serving doesn't serve while it waits for its disk", () => {
+    const text = `ensemble: { servers: 3 }
+clients: { app: { servers: [zk2], does: [{ at: 3s, create: /a }] } }
+timeline: [{ at: 2s, stallDisk: zk1 }, { at: 4s, disconnect: [zk1, zk3] }]
+duration: 8s`;
+    const [zk1] = lanesOf(recordedRun(request('stalled', { text })));
+    expect(zk1 && segmentAt(zk1, 6 * SECOND)).toMatchObject({ role: 'FOLLOWING', phase: 'ELECTION' });
+  });
+
   it('show the epoch of the leader', () => {
     const leaders = lanesOf(first).flatMap(({ segments }) =>
       segments.filter(({ role, phase }) => role === 'LEADING' && phase === 'BROADCAST'),

@@ -40,6 +40,33 @@ describe('the picture of a run', () => {
     `);
   });
 
+  it.each([
+    [
+      'an observer',
+      'ensemble: { servers: 3, observers: 1 }\ntimeline: [{ at: 2s, restart: zk4 }, { at: 2s, fullBacklog: leader, port: quorum }]',
+      'zk4',
+    ],
+    [
+      'a follower',
+      'ensemble: { servers: 3 }\ntimeline: [{ at: 2s, restart: zk1 }, { at: 2s, fullBacklog: leader, port: quorum }]',
+      'zk1',
+    ],
+    [
+      'a leader',
+      'ensemble: { servers: 3 }\ntimeline: [{ at: 2s, crash: zk3 }, { at: 2s, stallDisk: zk2 }]',
+      'zk2',
+    ],
+    [
+      'a follower that has stopped serving and waits for its disk',
+      'ensemble: { servers: 3 }\nclients: { app: { servers: [zk2], does: [{ at: 3s, create: /a }] } }\ntimeline: [{ at: 2s, stallDisk: zk1 }, { at: 4s, disconnect: [zk1, zk3] }]',
+      'zk1',
+    ],
+  ])("marks %s that has its role but doesn't serve", (_, scenario, server) => {
+    const lines = stripOf(scenario);
+    expect(lines.find((line) => line.startsWith(`  ${server} `))).toMatch(/~{10}/);
+    expect(lines.join('\n')).toContain('~ in a role, not serving');
+  });
+
   it('marks an expectation about the end in the last cell', () => {
     expect(stripOf(during('pause: zk1'), missedAt(20_400))[0]).toMatch(/▼ {28}✘$/);
   });

@@ -33,7 +33,10 @@ describe('an expectation about leaders', () => {
     ['leader: any', { met: true, atMs: 500 }],
     ['leader: any, atLeast: 2', { met: true, atMs: 5000 }],
     ['leader: zk2', { met: true, atMs: 5000 }],
-    ['leader: any, from: 1s, until: 5s', { met: false, seen: 'never; 2 times outside that time' }],
+    [
+      'leader: any, from: 1s, until: 5s',
+      { met: false, seen: 'never (not counting 2 occurrences outside the expected period)' },
+    ],
     ['leader: any, from: 5s', { met: true, atMs: 5000 }],
     ['leader: any, atLeast: 3', { met: false, seen: '2 times, the last at 5.000 s' }],
     ['leader: zk1', { met: false, seen: 'never' }],

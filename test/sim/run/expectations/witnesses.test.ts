@@ -148,6 +148,7 @@ describe('a session', () => {
     ),
   });
   const KEPT = 'session: Expired, client: alice, times: 0';
+  const UNHEARD = '; that counts 1 expiry that the client never heard of';
   const STAYS = 'session: Disconnected, client: alice, from: 5s, times: 0';
   const NONE = '! there was no session in that time';
   const NO_CONNECTION = '! the client had no connection in that time';
@@ -183,10 +184,10 @@ describe('a session', () => {
       '✔ never, in 2.0 s with a session',
       expired([4000]),
     ],
-    [KEPT, [connected], '✘ once, at 4.000 s', expired([4000])],
+    [KEPT, [connected], `✘ once, at 4.000 s${UNHEARD}`, expired([4000])],
     [KEPT, [connected, state(7000, 'Expired')], '✘ once, at 4.000 s', expired([4000])],
     [`${KEPT}, from: 5s`, [connected, state(7000, 'Expired')], '✘ once, at 7.000 s', expired([4000])],
-    [KEPT, [state(7000, 'Expired', '0x2')], '✘ 2 times, the last at 7.000 s', expired([4000])],
+    [KEPT, [state(7000, 'Expired', '0x2')], `✘ 2 times, the last at 7.000 s${UNHEARD}`, expired([4000])],
     [KEPT, [connected, ...HEALED, state(10_500, 'Expired')], '✘ once, at 10.500 s'],
     [
       'session: Expired, client: alice',
@@ -202,7 +203,12 @@ describe('a session', () => {
       '✔ never, in 5.0 s with a session',
     ],
     ['session: SyncConnected, client: alice, times: 0', [], '✔ never, in 10.0 s of the scenario'],
-    ['session: Expired, times: 0', [connected, ofBob], '✘ once, at 4.000 s', expired([4000, '0x2', 'bob'])],
+    [
+      'session: Expired, times: 0',
+      [connected, ofBob],
+      `✘ once, at 4.000 s${UNHEARD}`,
+      expired([4000, '0x2', 'bob']),
+    ],
     ['session: Disconnected, times: 0', [connected, ofBob, crashed], '✔ never, in 9.0 s with a connection'],
     [STAYS, [connected], '✔ never, in 5.0 s with a connection'],
     [STAYS, [connected, state(3000, 'Disconnected')], NO_CONNECTION],

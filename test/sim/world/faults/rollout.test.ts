@@ -37,7 +37,7 @@ describe('a rollout', () => {
 
   it('does not even wait for the JVM without a readiness probe, and the report says so', () => {
     expect(rolloutsText(roll('all').result)).toEqual([
-      "The rollout at 5.0 s took 3.0 s for zk3, zk2 and zk1. At 6.0 s it stopped zk2, while zk3 wasn't serving yet (it is down).",
+      "The rollout at 5.0 s took 3.0 s for zk3, zk2 and zk1. At 6.0 s it stopped zk2, while zk3 wasn't serving yet (it was down).",
     ]);
   });
 

@@ -616,8 +616,8 @@ describe('code-progresses', () => {
       'client alice waits at 3.029 s with no watch, request or timer that could wake it',
       'but its watch on /config fired at 3.027 s, and was not set again',
       "if that is intended, say so in its code: mayWait('/config')",
-      'alice has waited since 3.029 s for a promise of its own, with no watch set, at /app/lock.ts:12:8; nothing would end that',
-      'bob has waited since 3.027 s for a timer, at /app/lock.ts:12:8; its expiry at 5.027 s would end that',
+      'alice has waited since 3.029 s for a promise of its own, with no watch or listener set, at /app/lock.ts:12:8',
+      'bob has waited since 3.027 s for a timer that ends at 5.027 s, at /app/lock.ts:12:8',
     ]);
   });
 
@@ -625,12 +625,12 @@ describe('code-progresses', () => {
     const kept = explain(await run({ alice: candidate, bob: later(candidate) }, LOST_ANSWER));
     expect(kept).toMatch(/^kept: no promise was broken, and no expectation was missed\n/);
     expect(withFixedPlace(kept.slice(kept.indexOf('  alice has waited'))).split('\n')).toEqual([
-      '  alice has waited since 5.911 s for its watch on /queue/n-0000000001, at /app/lock.ts:12:8; changing or deleting /queue/n-0000000001 (an ephemeral of bob) would end that',
+      '  alice has waited since 5.911 s for its watch on /queue/n-0000000001 (an ephemeral of bob), at /app/lock.ts:12:8',
       '    client alice owns /queue/n-0000000000, and has asked for another place behind it',
       '    but that znode stays as long as its session: it was created at 3.026 s, and the answer to that create was lost',
       "    that is no proof of a hang; if the client has to get on, set a deadline in its code: within('10s', 'done')",
       "    if that is intended, say so in its code: mayWait('/queue')",
-      '  bob has waited since 4.028 s for its watch on /queue/n-0000000000, at /app/lock.ts:12:8; changing or deleting /queue/n-0000000000 (an ephemeral of alice) would end that',
+      '  bob has waited since 4.028 s for its watch on /queue/n-0000000000 (an ephemeral of alice), at /app/lock.ts:12:8',
       '    client bob waits for /queue/n-0000000000 of alice',
       '    but alice waits for /queue/n-0000000001 of bob',
       "    that is no proof of a hang; if the client has to get on, set a deadline in its code: within('10s', 'done')",

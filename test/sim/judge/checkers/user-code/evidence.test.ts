@@ -103,23 +103,24 @@ const rests =
     t.emit(ALICE, { type: 'rested', rest });
 
 it.each<[string, string | undefined, Steps]>([
-  ['an open request', 'a reply or a lost connection', (t) => t.invoke(ALICE, getDataRequest('/a'))],
-  ['three reads', 'a change of /a', polls],
-  ['three refused creates', 'deleting /a', (t) => t.with(refused).with(refused).with(refused)],
+  ['an open request', 'the answer to getData /a', (t) => t.invoke(ALICE, getDataRequest('/a'))],
+  ['three reads', '3 polls of /a', polls],
+  ['three refused creates', '3 polls of /a', (t) => t.with(refused).with(refused).with(refused)],
   ['two reads', undefined, (t) => t.with(reads).with(reads)],
   ['old reads', undefined, (t) => t.with(polls).wait(10)],
   ['reads in a section', undefined, (t) => t.enter(ALICE).with(polls)],
   ['reads before it has left', undefined, (t) => t.enter(ALICE).with(polls).leave(ALICE)],
-  ['a watch', 'creating or deleting a child', watches],
+  ['a watch', 'its watch on the children of /', watches],
   ['an older watch', undefined, (t) => t.with(watches).with(reads)],
   [
     'an older watch that it awaits',
-    'creating or deleting a child',
+    'its watch on the children of /',
     (t) => t.with(watches).with(reads).with(rests('awaits')),
   ],
-  ['only listeners', 'only an event that it listens to', (t) => t.with(polls).with(rests('listens'))],
-  ['only a Promise', 'only an event of its session', rests('awaits')],
-])('the wait of a client with %s is ended by: %s', (_, endedBy, steps) => {
+  ['only listeners', 'events, with no watch set', (t) => t.with(polls).with(rests('listens'))],
+  ['only a Promise', 'a promise of its own, with no watch set', rests('awaits')],
+])('a client with %s waits for: %s', (_, expected, steps) => {
   const { waiting } = new CodeTrace().with(steps).settle().suite;
-  expect(waiting?.find(({ client }) => client === 'alice')?.endedBy).toBe(endedBy);
+  const wait = waiting?.find(({ client }) => client === 'alice');
+  expect(wait?.polls === undefined ? wait?.for : `${wait.polls} polls of ${wait.for}`).toBe(expected);
 });

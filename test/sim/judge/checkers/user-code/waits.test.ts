@@ -1,3 +1,4 @@
+import { delay } from 'es-toolkit/promise';
 import { describe, expect, it } from 'vitest';
 import type { ClientFunction } from '../../../../../reports/api/index.ts';
 import { candidate, evidenceOf, later, never, run } from './waiting-code.ts';
@@ -14,11 +15,10 @@ describe('waiting clients', () => {
     expect(waiting).toMatchObject([
       {
         client: 'bob',
-        for: 'its watch on /queue/n-0000000000',
-        endedBy: 'changing or deleting /queue/n-0000000000 (an ephemeral of alice)',
+        for: 'its watch on /queue/n-0000000000 (an ephemeral of alice)',
         place,
       },
-      { client: 'carol', for: 'a timer', place },
+      { client: 'carol', for: expect.stringMatching(/^a timer that ends at 6\d\.\d+ s$/) as unknown, place },
     ]);
     expect(waiting?.[0]?.sinceMs).toBeGreaterThan(3000);
   });
@@ -31,8 +31,27 @@ describe('waiting clients', () => {
       await zk.create('/never', '', 0);
     };
     const result = await run({ alice: never, bob });
-    expect(evidenceOf(result)).toContain('for its watch on /never, at LINE; creating /never would end that');
+    expect(evidenceOf(result)).toMatch(/for its watch on the creation of \/never, at LINE$/m);
     expect(result.waiting).toEqual([]);
+  });
+
+  it("don't wait for a library's timer, even if it's their newest one", async () => {
+    const { waiting } = await run({
+      alice: async (_zk, { sleep }) => {
+        await Promise.all([sleep('1m'), delay(45_000)]);
+      },
+    });
+    expect(waiting?.[0]?.for).toMatch(/^a timer that ends at 6\d\.\d+ s$/);
+  });
+
+  it('that poll are said to poll, without a guess at what would end their wait', async () => {
+    const result = await run({
+      cy: async (zk, { sleep, within }) => {
+        within('8s', 'passed');
+        while ((await zk.get_children('/', false)).length !== 9) await sleep('500ms');
+      },
+    });
+    expect(evidenceOf(result)).toMatch(/cy has polled \/ since [\d.]+ s, with \d+ requests, at LINE$/m);
   });
 
   it('have polled only since the znode went', async () => {
@@ -49,7 +68,8 @@ describe('waiting clients', () => {
         await zk.delete_('/a', -1);
       },
     });
-    expect(waiting?.[0]?.for).toContain('another answer to exists /a');
+    expect(waiting?.[0]?.for).toBe('/a');
+    expect(waiting?.[0]?.polls).toBeGreaterThan(2);
     expect(waiting?.[0]?.sinceMs).toBeGreaterThan(5000);
   });
 });
