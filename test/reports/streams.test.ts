@@ -32,7 +32,7 @@ describe('the traffic between Java processes', () => {
       'shop connected to db:80',
       'shop → db 4 bytes (port 80)',
       'db ← shop 4 bytes (port 80)',
-      'db sees that shop has closed the connection (port 80)',
+      'db saw that shop had closed the connection (port 80)',
     ]);
   });
 

@@ -5,7 +5,7 @@ import { type Party, ENVIRONMENT } from '../../../sim/model/trace/party.ts';
 import type { TraceEventType } from '../../../sim/model/trace/trace-events.ts';
 import { namesOf, type RecordedRun, reworded } from './recorded-run.ts';
 
-/** An event of the narration in one sentence: `slave01 votes for slave02`. */
+/** An event of the narration in one sentence: `slave01 voted for slave02`. */
 export interface Sentence {
   readonly at: Micros;
   readonly type: TraceEventType | 'logNote';
@@ -26,7 +26,8 @@ export function sentencesOf(run: RecordedRun): readonly Sentence[] {
     const text = reworded(run, eventText(event, party, nameOf));
     const { type } = event;
     const who = party === ENVIRONMENT ? undefined : nameOf(party);
-    if (event.type !== 'elected' || event.leader !== party) return [{ at, type, party, who, text }];
+    if (event.type !== 'elected' || event.leader !== party || event.path === 'reconfig')
+      return [{ at, type, party, who, text }];
     const reason = reasonOfElection(run.events.slice(0, index), event, nameOf);
     return [{ at, type, party, who, text: `${text}, because ${reason}`, reason }];
   });

@@ -12,7 +12,7 @@ import { type FaultResult, isBroken, type Outage } from '../../../sim/model/trac
 import type { Palette, TextStyle } from '../layout/colours.ts';
 import { displayWidth, pad, printable, truncate, wrap } from '../layout/display-width.ts';
 import type { RunRecord } from '../run/run-record.ts';
-import type { LaneState, TimelineTable } from './timeline-rows.ts';
+import type { LaneState, LaneStates, TimelineTable } from './timeline-rows.ts';
 import { LANES } from './timeline-text.ts';
 
 /** If a server had several states during a cell, the first in this list is shown, so a short election is visible. */
@@ -165,12 +165,15 @@ const lacksQuorum = ([from, to]: Cell, outages: readonly Outage[]): boolean =>
       ensemble && longest?.why === 'noQuorum' && fromMs <= from && to <= fromMs + longest.ms,
   );
 
+/** The states in a row, or in the rounds that it stands for. Undefined stands for rows whose states weren't kept. */
+const statesIn = (row: TimelineTable['rows'][number]): readonly (LaneStates | undefined)[] =>
+  row.kind === 'gap' ? (row.states ?? [undefined]) : [row];
+
 /** A state lasts until the next row. Where the timeline has left rows out, the state is unknown. */
 function stateIn([from, to]: Cell, { rows }: TimelineTable, index: number): LaneState {
   let states = new Set<LaneState | undefined>(['DOWN']);
-  for (const row of rows) {
-    if (row.kind === 'gap')
-      states.add(row.what === 'rows' ? 'UNKNOWN' : row.looking?.has(index) ? 'LOOKING' : undefined);
+  for (const row of rows.values().flatMap(statesIn)) {
+    if (row === undefined) states.add('UNKNOWN');
     else if (toMs(row.at) >= to) break;
     else if (toMs(row.at) <= from) states = new Set([row.lanes[index]]);
     else states.add(row.lanes[index]);

@@ -58,13 +58,16 @@ export interface Clock {
   readonly textOf: (at: Micros) => string;
 }
 
+/** The states of all servers from some time on. */
+export type LaneStates = Pick<TimelineRow, 'at' | 'lanes'>;
+
 /** Stands for rows that were left out, or for election rounds that repeat the round shown above this row. */
 export interface GapRow {
   readonly kind: 'gap';
   readonly what: 'rows' | 'rounds';
   readonly leftOut: number;
-  /** The columns of the servers that looked for a leader in these rounds. */
-  readonly looking?: ReadonlySet<number>;
+  /** The states that the servers went through in the rounds that were left out. The chart still shows them. */
+  readonly states?: readonly LaneStates[];
 }
 
 /** Neighbouring notes of one series become one note: `votes 1→3`, `drops 1, 2`. */
@@ -132,7 +135,7 @@ export class FoldedRounds {
   /** The rows before the first round, those of the first round, and those of the last rounds. */
   #parts: TimelineRow[][] = [[]];
   #folded = 0;
-  #looking = new Set<number>();
+  #foldedStates: LaneStates[] = [];
   #lanes: readonly LaneState[] = [];
   /**
    * A server has found a leader since the last round began. The round is complete if one loses its leader
@@ -166,19 +169,21 @@ export class FoldedRounds {
     if (this.#hasJoined) this.#foldOne();
     for (const [index, rows] of this.#parts.entries()) {
       if (index === 2 && this.#folded > 0)
-        this.#passOn({ kind: 'gap', leftOut: this.#folded, what: 'rounds', looking: this.#looking });
+        this.#passOn({ kind: 'gap', leftOut: this.#folded, what: 'rounds', states: this.#foldedStates });
       for (const row of rows) this.#passOn(row);
     }
     this.#parts = [[]];
     this.#folded = 0;
-    this.#looking = new Set();
+    this.#foldedStates = [];
     this.#hasJoined = true;
   }
 
   #foldOne(): void {
     if (this.#parts.length < 4) return;
-    for (const { lanes } of this.#parts.splice(2, 1).flat())
-      for (const [index, lane] of lanes.entries()) if (lane === 'LOOKING') this.#looking.add(index);
+    for (const { at, lanes } of this.#parts.splice(2, 1).flat()) {
+      const before = this.#foldedStates.at(-1)?.lanes;
+      if (lanes.some((lane, index) => lane !== before?.[index])) this.#foldedStates.push({ at, lanes });
+    }
     this.#folded++;
   }
 }

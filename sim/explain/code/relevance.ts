@@ -9,7 +9,7 @@ import { groupBy } from '../../kernel/groups.ts';
 import { errorOfAnswer, hasReply } from '../../model/trace/answers.ts';
 import { isClient, type Party, processOf } from '../../model/trace/party.ts';
 import type { TraceEvent } from '../../model/trace/trace-events.ts';
-import { isOfMkdirp } from '../facts/fact-text.ts';
+import { isOfMkdirp } from '../../model/trace/call-words.ts';
 import { concerns, isSlow, placeOf } from './history-steps.ts';
 import type { HistoryFact } from './znode-history.ts';
 

@@ -23,8 +23,6 @@ import { type Lookups, sessionName } from '../../model/trace/event-words.ts';
 import type { PartyNames } from '../../model/trace/party.ts';
 import type { ClientCall, HistoryFact, ZnodeChange } from '../code/znode-history.ts';
 
-export { callText, few, isOfMkdirp } from '../../model/trace/call-words.ts';
-
 /** The sentence of a fault, without its full stop: `zk3 (the leader) was paused for 15.0 s`. */
 export function faultText(cause: Cause): string {
   const { forMs } = cause;

@@ -6,7 +6,7 @@ import type { Data, Txn } from '../../../../protocol/database/txn.ts';
 import { errorName } from '../../../../protocol/errors.ts';
 import { NO_SESSION, type SessionId } from '../../../../protocol/ids.ts';
 import { NO_TXNS, type Zxid } from '../../../../protocol/zxid.ts';
-import { callText } from '../../../../sim/explain/facts/fact-text.ts';
+import { callText } from '../../../../sim/model/trace/call-words.ts';
 import { shortened } from '../../../../sim/kernel/numbers.ts';
 import type { Micros } from '../../../../sim/kernel/time.ts';
 import type { RunPlan } from '../../../../sim/model/plan/plan.ts';

@@ -20,12 +20,12 @@ function traceOf(plan: RunPlan, only: string): string {
 
 it('shows an election message by message, in aligned columns', () => {
   expect(traceOf(runPlan(ensembleOf(serverSpecs(3))), 'election,..1s')).toMatchInlineSnapshot(`
-    "   0.013000s  server1                   starts election round 1
-       0.013000s  server1                   votes for itself (epoch 0, zxid 0x0, round 1)
-       0.013000s  server2                   starts election round 1
-       0.013000s  server2                   votes for itself (epoch 0, zxid 0x0, round 1)
-       0.013000s  server3                   starts election round 1
-       0.013000s  server3                   votes for itself (epoch 0, zxid 0x0, round 1)
+    "   0.013000s  server1                   started election round 1
+       0.013000s  server1                   voted for itself (epoch 0, zxid 0x0, round 1)
+       0.013000s  server2                   started election round 1
+       0.013000s  server2                   voted for itself (epoch 0, zxid 0x0, round 1)
+       0.013000s  server3                   started election round 1
+       0.013000s  server3                   voted for itself (epoch 0, zxid 0x0, round 1)
        0.015000s  server1 → server2  #1     initialMessage of server1
        0.015000s  server1 → server3  #2     initialMessage of server1
        0.015000s  server2 → server1  #3     initialMessage of server2
@@ -47,12 +47,12 @@ it('shows an election message by message, in aligned columns', () => {
        0.016000s  server2 ← server3  #8     initialMessage of server3
        0.016000s  server2 → server3  #12    notification LOOKING leader=server2 peerEpoch=0 zxid=0x0 round=1
        0.016000s  server2 ← server3  #9     notification LOOKING leader=server3 peerEpoch=0 zxid=0x0 round=1
-       0.016014s  server2                   votes for server3 (epoch 0, zxid 0x0, round 1)
+       0.016014s  server2                   voted for server3 (epoch 0, zxid 0x0, round 1)
        0.016014s  server2 → server3  #13    notification LOOKING leader=server3 peerEpoch=0 zxid=0x0 round=1
-       0.016066s  server1                   votes for server2 (epoch 0, zxid 0x0, round 1)
+       0.016066s  server1                   voted for server2 (epoch 0, zxid 0x0, round 1)
        0.016066s  server1 → server2  #14    notification LOOKING leader=server2 peerEpoch=0 zxid=0x0 round=1
        0.016066s  server1 → server3  #15    notification LOOKING leader=server2 peerEpoch=0 zxid=0x0 round=1
-       0.016109s  server1                   votes for server3 (epoch 0, zxid 0x0, round 1)
+       0.016109s  server1                   voted for server3 (epoch 0, zxid 0x0, round 1)
        0.016109s  server1 → server2  #16    notification LOOKING leader=server3 peerEpoch=0 zxid=0x0 round=1
        0.016109s  server1 → server3  #17    notification LOOKING leader=server3 peerEpoch=0 zxid=0x0 round=1
        0.017000s  server1 → server2  #10    lost: notification LOOKING leader=server1 peerEpoch=0 zxid=0x0 round=1
@@ -81,12 +81,12 @@ it('shows an election message by message, in aligned columns', () => {
        0.020000s  server2 ← server1  #24    notification LOOKING leader=server3 peerEpoch=0 zxid=0x0 round=1
        0.020000s  server3 ← server1  #25    notification LOOKING leader=server3 peerEpoch=0 zxid=0x0 round=1
        0.020000s  server3 ← server2  #26    notification LOOKING leader=server3 peerEpoch=0 zxid=0x0 round=1
-       0.219055s  server1                   elects server3 in round 1
-       0.219055s  server1                   becomes a follower
-       0.220047s  server2                   elects server3 in round 1
-       0.220047s  server2                   becomes a follower
-       0.220088s  server3                   is elected in round 1
-       0.220088s  server3                   begins to lead
+       0.219055s  server1                   elected server3 (epoch 0, zxid 0x0, round 1)
+       0.219055s  server1                   entered the FOLLOWING state
+       0.220047s  server2                   elected server3 (epoch 0, zxid 0x0, round 1)
+       0.220047s  server2                   entered the FOLLOWING state
+       0.220088s  server3                   won the election (epoch 0, zxid 0x0, round 1)
+       0.220088s  server3                   entered the LEADING state
     "
   `);
 });
@@ -97,22 +97,22 @@ it('shows the crash of a leader, and what the others notice', () => {
   const plan = runPlan(ensembleOf(servers), { clients, timeline: [at(2000, crash([LEADER]))] });
   expect(traceOf(plan, '2s..2.0015s')).toMatchInlineSnapshot(`
     "   2.000000s                            Fault: crash → server3
-       2.000000s  server3                   crashes
-       2.001000s  server1                   sees that server3 has closed the connection
-       2.001000s  server2                   sees that server3 has closed the connection
-       2.001000s  server2                   sees that server3 has closed the connection
-       2.001000s  server2                   stops serving clients: the leader closed the connection
-       2.001000s  server1                   sees that server3 has closed the connection
-       2.001000s  server1                   stops serving clients: the leader closed the connection
-       2.001025s  server1                   enters the phase ELECTION
-       2.001025s  server1                   looks for a leader: the leader closed the connection
-       2.001025s  server1                   starts election round 2
-       2.001025s  server1                   votes for itself (epoch 1, zxid 0x100000001, round 2)
+       2.000000s  server3                   went down
+       2.001000s  server1                   saw that server3 had closed the connection
+       2.001000s  server2                   saw that server3 had closed the connection
+       2.001000s  server2                   saw that server3 had closed the connection
+       2.001000s  server2                   stopped serving clients: the leader closed the connection
+       2.001000s  server1                   saw that server3 had closed the connection
+       2.001000s  server1                   stopped serving clients: the leader closed the connection
+       2.001025s  server1                   entered the ELECTION phase
+       2.001025s  server1                   stopped following its leader: the leader closed the connection
+       2.001025s  server1                   started election round 2
+       2.001025s  server1                   voted for itself (epoch 1, zxid 0x100000001, round 2)
        2.001025s  server1 → server2  #57    notification LOOKING leader=server1 peerEpoch=1 zxid=0x100000001 round=2
-       2.001036s  server2                   enters the phase ELECTION
-       2.001036s  server2                   looks for a leader: the leader closed the connection
-       2.001036s  server2                   starts election round 2
-       2.001036s  server2                   votes for itself (epoch 1, zxid 0x100000001, round 2)
+       2.001036s  server2                   entered the ELECTION phase
+       2.001036s  server2                   stopped following its leader: the leader closed the connection
+       2.001036s  server2                   started election round 2
+       2.001036s  server2                   voted for itself (epoch 1, zxid 0x100000001, round 2)
        2.001036s  server2 → server1  #58    notification LOOKING leader=server2 peerEpoch=1 zxid=0x100000001 round=2
     "
   `);
@@ -120,7 +120,7 @@ it('shows the crash of a leader, and what the others notice', () => {
 
 it('says that an observer has no vote', () => {
   const trace = traceOf(runPlan(ensembleOf(serverSpecs(3, 1))), 'server4,election,..1s');
-  expect(trace).toContain('has no vote');
+  expect(trace).toContain('voted for nobody');
   expect(trace).toMatch(/server4 → server3 +#\d+ +notification LOOKING without a vote round=1/);
 });
 

@@ -16,7 +16,7 @@ export function logsTests(driver: PageDriver): void {
     for (const key of ['x', 't']) await page.keyboard.press(key);
     await driver.click('tab', 'Narration');
     await page
-      .getByRole('button', { name: /02:39:06\.\d+ server 2 leads epoch 2.*<i id="planted">/ })
+      .getByRole('button', { name: /02:39:06\.\d+ server 2 became the leader of epoch 2.*<i id="planted">/ })
       .click();
     await driver.click('tab', 'This moment');
     await panel.getByText(/server 2 leads since its election at 02:39:06/).waitFor();

@@ -11,8 +11,8 @@ it('a search for a znode finds the history of the znode', () => {
   expect(count).toBe(events.length);
   expect(steps.map(({ who, text }) => `${who ?? ''} ${text}`)).toMatchInlineSnapshot(`
     [
-      "alice asks for create2 /stray (operation 1)",
-      "zk3 proposes 0x100000002 create2 /stray",
+      "alice called create /stray as operation 1",
+      "zk3 proposed create /stray (0x100000002)",
     ]
   `);
 });

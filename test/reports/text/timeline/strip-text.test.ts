@@ -67,6 +67,14 @@ describe('the picture of a run', () => {
     expect(lines.join('\n')).toContain('~ in a role, not serving');
   });
 
+  it('shows that a server served between elections that the timeline folds', () => {
+    const lines = stripOf(`ensemble: { servers: 3, initialCounter: 4294967275 }
+clients: { app: { does: [{ every: 150ms, create: /n-, sequential: true }] } }`);
+    const zk1 = lines.find((line) => line.startsWith('  zk1 '));
+    expect(zk1?.match(/\?+/g)?.length).toBeGreaterThan(4);
+    expect(zk1).not.toContain('????');
+  });
+
   it('marks an expectation about the end in the last cell', () => {
     expect(stripOf(during('pause: zk1'), missedAt(20_400))[0]).toMatch(/▼ {28}✘$/);
   });

@@ -608,7 +608,7 @@ describe('code-progresses', () => {
   });
 
   const withFixedPlace = (text: string): string =>
-    text.replaceAll(/LINE|\/\S*waiting-code\.ts:\d+:\d+/g, '/app/lock.ts:12:8');
+    text.replaceAll(/\S*LINE|\S*waiting-code\.ts:\d+:\d+/g, '/app/lock.ts:12:8');
 
   it('names the watch that was not set again, and what each client waits for', async () => {
     const broken = evidenceOf(await run({ alice: later(untilVersion3), bob: author }));

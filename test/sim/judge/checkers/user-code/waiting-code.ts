@@ -27,7 +27,7 @@ export const evidenceOf = ({ promises }: RunResult): string =>
   promises
     .flatMap(({ evidence = [] }) => evidence)
     .join('\n')
-    .replaceAll(/\/\S*(?:\.test|waiting-code)\.ts:\d+:\d+/g, 'LINE');
+    .replaceAll(/[^\s(]*(?:\.test|waiting-code)\.ts:\d+:\d+/g, 'LINE');
 
 export const ignore = (): undefined => undefined;
 
