@@ -57,7 +57,7 @@ const PATIENT_VITEST = 'vitest run --testTimeout 600000';
 /** The commands of the README that show a failure, and what they say. */
 const README_FAILURES = [
   ['run paused-leader.yaml', 'No write was committed for'],
-  ['run ZABSIM-1', 'on the disk of'],
+  ['run ZABSIM-1', 'on disk'],
   ['zabsim fuzz', 'To repeat this run (fingerprint'],
   ['zabsim replay', 'reproduced bit for bit'],
 ] as const;

@@ -1,5 +1,5 @@
 /** The known defects of the releases in a plan, and the same plan with other releases. */
-import { ISSUES, withoutDefects } from '../../protocol/release/release.ts';
+import { ISSUES, versionIn, withoutDefects } from '../../protocol/release/release.ts';
 import { UNKNOWN_OPERATIONS } from '../../protocol/release/unknown-operations.ts';
 import { knownRelease, releasesIn, unsimulatedDefectsOf } from '../../sim/model/plan/plan-release.ts';
 import type { RunPlan } from '../../sim/model/plan/plan.ts';
@@ -40,6 +40,28 @@ export const repairOf = (plan: RunPlan, defects: readonly string[]): Change => (
   key: `without ${defects.join()}`,
   plan: repairedPlan(plan, defects),
 });
+
+/** The value of `--release` that turns `plan` into `changed`. Undefined if a party's own release differs too. */
+export function releaseFlagOf(plan: RunPlan, changed: RunPlan): string | undefined {
+  const ownOf = (one: RunPlan): string =>
+    JSON.stringify(
+      releasesOf(one).flatMap(({ name, owner }) =>
+        owner === 'all' ? [] : [versionIn(name), knownRelease(name)],
+      ),
+    );
+  return ownOf(plan) === ownOf(changed) ? changed.release : undefined;
+}
+
+export function releasesOf(
+  plan: RunPlan,
+): readonly { readonly name: string; readonly owner: ReleaseOwner }[] {
+  const releases: { name: string; owner: ReleaseOwner }[] = [];
+  withReleases(plan, (name, owner) => {
+    releases.push({ name, owner });
+    return name;
+  });
+  return releases;
+}
 
 /** Who runs a release that a plan names. `all`: the servers and clients that have none of their own. */
 export type ReleaseOwner = 'all' | 'server' | 'client';

@@ -2,6 +2,7 @@
 import { factsOf, settingFor, versionIn, versionsWith } from '../../protocol/release/release.ts';
 import { compareVersions, DEFAULT_VERSION, NEWEST } from '../../protocol/release/versions.ts';
 import { orElse } from '../../sim/kernel/errors.ts';
+import { atOnce } from '../../sim/kernel/sliced.ts';
 import { knownRelease } from '../../sim/model/plan/plan-release.ts';
 import type { PlannedRun, RunPlan } from '../../sim/model/plan/plan.ts';
 import type { Rerun } from '../../sim/run/what-if.ts';
@@ -10,8 +11,9 @@ import { isBroken, type PromiseResult } from '../../sim/model/trace/result.ts';
 import { drive } from '../io/drive-search.ts';
 import { type Experiment, type Search, SEEDS, variantOf } from '../series/experiment.ts';
 import { harmsUpgrades, issuesOf } from './defect-releases.ts';
-import { type ReleaseOwner, withReleases } from './plan-defects.ts';
+import { releaseFlagOf, type ReleaseOwner, releasesOf, withReleases } from './plan-defects.ts';
 import { responsibleFor, experimentOn, type JudgedPlan } from './responsible-defects.ts';
+import { withTwins } from './twin.ts';
 import { avoids, upgradeCandidates } from './upgrade-candidates.ts';
 import { changesRelease, withFittingWorkaround } from './workarounds.ts';
 
@@ -46,19 +48,22 @@ export function* withAdvice(run: JudgedPlan): Trials<readonly PromiseResult[]> {
   return advised;
 }
 
-/** Synchronously finds the defects that have broken one promise of a run, and adds workarounds and upgrades. */
-export function defectsAndAdvice(
+/**
+ * Synchronously finds the defects that have broken one promise of a run. Returns that promise with its twin,
+ * workarounds and upgrades, or undefined if the run doesn't list it.
+ */
+export function withDefectsAndAdvice(
   name: string,
   { plan, seed, promises }: JudgedPlan,
   runOf: (run: PlannedRun) => Rerun,
-): BrokenBy | undefined {
+): PromiseResult | undefined {
   const brokenBy = responsibleFor(name, plan, seed);
-  if (brokenBy === undefined) return undefined;
-  const explained = promises.map((one) => (one.name === name ? { ...one, brokenBy } : one));
-  const advised = drive(withAdvice({ plan, seed, promises: explained }), (run) =>
+  const explained = promises.map((one) => (one.name === name && brokenBy ? { ...one, brokenBy } : one));
+  const compared = atOnce(withTwins({ plan, seed, promises: explained }));
+  const advised = drive(withAdvice({ plan, seed, promises: compared }), (run) =>
     orElse(CRASHED, () => runOf({ plan: run.plan, seed: run.seed ?? seed })),
   );
-  return advised.find((one) => one.name === name)?.brokenBy ?? brokenBy;
+  return advised.find((one) => one.name === name);
 }
 
 class UpgradeSearch {
@@ -94,7 +99,8 @@ class UpgradeSearch {
       if (hasTested(run, promise)) seeds++;
       else if (seed === this.#failed.seed) return { release, outcome: 'undecided' };
     }
-    return { release, outcome: 'kept', seeds };
+    const flag = releaseFlagOf(this.#failed.plan, plan);
+    return { release, ...(flag !== undefined && { flag }), outcome: 'kept', seeds };
   }
 
   /** The promise that the upgraded run breaks: the same or a new one, as trading one failure for another is no help. */
@@ -149,13 +155,4 @@ function isAffected(name: string, owner: ReleaseOwner, defects: readonly string[
   return issuesOf(knownRelease(name)).some(
     (issue) => defects.includes(issue) && ['all', ownerOf(issue)].includes(owner),
   );
-}
-
-function releasesOf(plan: RunPlan): readonly { readonly name: string; readonly owner: ReleaseOwner }[] {
-  const releases: { name: string; owner: ReleaseOwner }[] = [];
-  withReleases(plan, (name, owner) => {
-    releases.push({ name, owner });
-    return name;
-  });
-  return releases;
 }

@@ -16,7 +16,7 @@ import { BUILD_ID } from './build-id.ts';
 import { UsageError } from './errors.ts';
 import { CannotWrite } from './whole-file.ts';
 import { isCausedByStop, unlessStopped } from '../../sim/io/stopping.ts';
-import { EVENTS_PER_SLICE } from '../../sim/kernel/sliced.ts';
+import { EVENTS_PER_SLICE, type Sliced } from '../../sim/kernel/sliced.ts';
 
 /** An event that gives a JVM a turn takes much longer, above all while processes start. */
 const JAVA_EVENTS_PER_SLICE = 100;
@@ -136,12 +136,19 @@ export async function explainHarm(
   signal: AbortSignal,
 ): Promise<RunResult> {
   const { addChainsOfHarm } = await import('../../sim/run/explanations.ts');
-  const work = addChainsOfHarm(plan, result, cases);
+  return (await withPauses(addChainsOfHarm(plan, result, cases), signal)) ?? result;
+}
+
+/** Does the work, and gives the event loop a turn at each of its pauses. Returns undefined if `signal` aborts it. */
+export async function withPauses<Result>(
+  work: Sliced<Result>,
+  signal: AbortSignal,
+): Promise<Result | undefined> {
   for (;;) {
     const step = work.next();
     if (step.done === true) return step.value;
     await setImmediate();
-    if (signal.aborted) return result;
+    if (signal.aborted) return undefined;
   }
 }
 

@@ -77,6 +77,8 @@ export class Recording implements TraceSink, DetailSink {
   readonly #byParty = new Map<Party, Moment[]>();
   readonly #proposals = new Map<Zxid, Moment<'proposed'>[]>();
   readonly #owners = new Map<SessionId, Party>();
+  /** The client that asked for each session. It may have given up before it learned the session's id. */
+  readonly #requesters = new Map<SessionId, Party>();
   /** For each client, the first event of each session that it opened. */
   readonly #openings = new Map<Party, Recorded<'keeperState'>[]>();
   readonly #trees = new Trees();
@@ -137,6 +139,13 @@ export class Recording implements TraceSink, DetailSink {
       this.#proposals.getOrInsertComputed(moment.event.txn.zxid, () => []).push(moment);
     else if (is(moment, 'committed', 'established'))
       for (const txn of this.#committedBy(moment)) this.commits.set(keyOf(txn), { txn, moment });
+    else if (is(moment, 'sessionStep') && moment.event.step === 'created') this.#noteRequester(moment);
+  }
+
+  #noteRequester({ at, party, event }: Moment<'sessionStep'>): void {
+    const before = this.#of(party).at(-2);
+    if (before?.at === at && is(before, 'delivered') && before.event.packet.type === 'connectRequest')
+      this.#requesters.set(event.sessionId, processOf(before.event.from));
   }
 
   #committedBy(moment: Moment<'committed' | 'established'>): readonly Txn[] {
@@ -185,7 +194,7 @@ export class Recording implements TraceSink, DetailSink {
   }
 
   /** The events of the party after `from`, in their order. */
-  *after(party: Party, from: Moment): Generator<Moment> {
+  *after(party: Party, from: Pick<Moment, 'index'>): Generator<Moment> {
     const own = this.#of(party);
     for (let position = countUpTo(own, from.index); position < own.length; position++)
       yield defined(own[position], 'an event');
@@ -268,11 +277,12 @@ export class Recording implements TraceSink, DetailSink {
   }
 
   #sessionAt(id: SessionId, index: number): ReturnType<NonNullable<Lookups['session']>> {
-    const owner = this.#owners.get(id);
+    const owner = this.#owners.get(id) ?? this.#requesters.get(id);
     if (owner === undefined) return undefined;
     const openings = this.#openings.get(owner) ?? [];
     const ordinal = openings.findIndex(({ event }) => event.sessionId === id) + 1;
-    return ordinal > 1 || (openings[1]?.index ?? Infinity) <= index ? { owner, ordinal } : { owner };
+    const hasSeveral = ordinal > 1 || (ordinal === 1 && (openings[1]?.index ?? Infinity) <= index);
+    return hasSeveral ? { owner, ordinal } : { owner };
   }
 
   /** Whether the connection of this packet has already carried the ACK of a new epoch. */

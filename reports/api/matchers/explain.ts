@@ -1,5 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { responsibleFor } from '../../../scenarios/history/responsible-defects.ts';
+import { withTwins } from '../../../scenarios/history/twin.ts';
+import { atOnce } from '../../../sim/kernel/sliced.ts';
 import { orElse } from '../../../sim/kernel/errors.ts';
 import { refuseUnknownOptions } from '../../../sim/kernel/nearest-word.ts';
 import { isPromise } from '../../../sim/judge/checkers/promise-names.ts';
@@ -96,7 +98,7 @@ function withKnownDefect(result: RunResult): RunResult {
     const brokenBy = isOfZooKeeper ? responsibleFor(promise.name, plan, result.seed) : undefined;
     return brokenBy === undefined ? promise : { ...promise, brokenBy };
   });
-  return { ...result, promises };
+  return { ...result, promises: atOnce(withTwins({ plan, seed: result.seed, promises })) };
 }
 
 const runOf = (result: RunResult): Run => ({ result, plan: originOf(result)?.plan });

@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { formatZxid } from '../../../protocol/zxid.ts';
+import { type TwinTable, twinTable } from '../../text/explanations/twin-text.ts';
 import type { FailureEvidence } from '../model/evidence.ts';
 import type { LogFigure } from '../model/logs.ts';
 import { StepButton, ViolationMark } from './links.tsx';
@@ -29,7 +30,36 @@ export function StorySteps({ page, failure }: Props): JSX.Element {
           </li>
         ))}
       </ol>
+      <Twin table={failure.promise?.brokenBy && twinTable(failure.promise.brokenBy)} />
     </div>
+  );
+}
+
+/** Where the run differs from the same seed without the known defects that are to blame. */
+function Twin({ table }: { readonly table: TwinTable | undefined }): JSX.Element | null {
+  if (table === undefined) return null;
+  return (
+    <table class="twin">
+      <thead>
+        <tr>
+          {table.titles.map((title) => (
+            <th scope="col">{title}</th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {table.rows.map((cells) => (
+          <tr>
+            {cells.map(({ text, isViolation }) => (
+              <td>
+                {isViolation && <ViolationMark />}
+                {text}
+              </td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
   );
 }
 
@@ -102,6 +132,7 @@ function Logs({ logs }: { readonly logs: LogFigure | undefined }): JSX.Element |
 /** On a narrow screen, the step that violates a rule stands above the timeline, and a button leads to the story. */
 export function StoryInBrief({ page, failure }: Props): JSX.Element {
   const { steps } = failure;
+  const marked = steps.find(({ isViolation }) => isViolation);
   const begin = (): void => {
     page.set({ promise: 0 });
     page.goToStep(0);
@@ -111,8 +142,8 @@ export function StoryInBrief({ page, failure }: Props): JSX.Element {
   return (
     <div class="summary clue">
       <p>
-        <ViolationMark />
-        {steps.find(({ isViolation }) => isViolation)?.text}
+        {marked && <ViolationMark />}
+        {(marked ?? steps.at(-1))?.text}
       </p>
       {failure.chain?.rules.map(({ text }) => (
         <p>{text}</p>

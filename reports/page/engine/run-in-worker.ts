@@ -1,4 +1,5 @@
 import { messageOf } from '../../../sim/kernel/errors.ts';
+import { atOnce } from '../../../sim/kernel/sliced.ts';
 import type * as runs from '../../../scenarios/io/run-to-end.ts';
 import { startPromiseRun } from '../../../sim/run/what-if.ts';
 
@@ -9,6 +10,8 @@ import { startPromiseRun } from '../../../sim/run/what-if.ts';
 type Runs = typeof runs;
 
 export class RunCrashed extends Error {}
+
+export const withPauses: Runs['withPauses'] = (work) => Promise.resolve(atOnce(work));
 
 export const runForPromises: Runs['runForPromises'] = (_run, whatIf) => {
   try {

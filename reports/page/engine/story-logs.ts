@@ -2,9 +2,9 @@
 import type { Txn } from '../../../protocol/database/txn.ts';
 import { formatZxid } from '../../../protocol/zxid.ts';
 import { type Copies, copiesAt } from '../../../sim/explain/stories/copies.ts';
-import { is, type Recording } from '../../../sim/explain/recording.ts';
+import { is, type Moment, type Recording } from '../../../sim/explain/recording.ts';
 import { finderOf, isSame, keyOf, txnsIn } from '../../../sim/explain/trees-of-servers.ts';
-import { operationOf } from '../../../sim/explain/stories/words.ts';
+import { operationOf } from '../../../sim/model/trace/event-words.ts';
 import type { PlannedRun } from '../../../sim/model/plan/plan.ts';
 import type { Chain } from '../../../sim/model/trace/chain.ts';
 import { type Entry, labelOfTxn, type LogFigure, type ShownTxn } from '../model/logs.ts';
@@ -62,7 +62,7 @@ function figureOf(
   const columns = txns.map((txn) => entriesOf(recording, state, txn));
   return {
     txns: txns.map((txn) => ({
-      ...shown(recording, txn),
+      ...shown(recording, txn, state.moment),
       ...(followed && isSame(txn, followed.txn) && { text: followed.text, isFollowed: true }),
     })),
     later,
@@ -103,10 +103,14 @@ function around<Item>(items: readonly Item[], isFollowed: (item: Item) => boolea
   return items.slice(first, first + COLUMNS);
 }
 
-function shown(recording: Recording, txn: Txn): ShownTxn {
+function shown(recording: Recording, txn: Txn, moment: Moment): ShownTxn {
   const owner = recording.ownerOf(txn.sessionId);
   const label = labelOfTxn(txn.body, owner === undefined ? undefined : recording.nameOf(owner));
-  return { zxid: txn.zxid, text: operationOf(recording, txn), label };
+  return {
+    zxid: txn.zxid,
+    text: operationOf({ ...recording.lookupsAt(moment), nameOf: recording.nameOf }, txn),
+    label,
+  };
 }
 
 /**

@@ -1,13 +1,15 @@
 /** Lays out the story of a broken promise: one step a row, with its time and the servers that have the txn on disk. */
 import { listed } from '../../../sim/kernel/numbers.ts';
 import { clockTime, fromMs } from '../../../sim/kernel/time.ts';
+import { PROBE_NAME } from '../../../sim/model/plan/probe-plan.ts';
 import type { ChainLink } from '../../../sim/model/trace/chain.ts';
 import type { TextStyle } from '../layout/colours.ts';
-import { displayWidth, hanging, pad, padStart, printable, shortened } from '../layout/display-width.ts';
+import { displayWidth, hanging, pad, padStart, printable, shortened, wrap } from '../layout/display-width.ts';
 
 export const VIOLATION_MARK = '▶';
-const COPIES_TITLE = 'on the disk of';
+const COPIES_TITLE = 'on disk';
 const GAP = '  ';
+const PROBE_NOTE = `${PROBE_NAME} is Zabsim's own client. It tests the ensemble after the scenario ends.`;
 
 /** The column of servers with the txn is shown only if it leaves this much room for the text of the steps. */
 const MIN_TEXT_WIDTH = 40;
@@ -40,7 +42,9 @@ export function storyLines(links: readonly ChainLink[], { columns, palette }: Te
       ...rest.map((line) => paint(line)),
     ];
   });
-  return hasColumn ? [pad('', textWidth) + GAP + palette.faint(COPIES_TITLE), ...rows] : rows;
+  const title = hasColumn ? [pad('', textWidth) + GAP + palette.faint(COPIES_TITLE)] : [];
+  const namesProbe = links.some(({ text }) => text.includes(PROBE_NAME));
+  return [...title, ...rows, ...(namesProbe ? wrap(PROBE_NOTE, columns).map(palette.faint) : [])];
 }
 
 /** Says which promises a run broke later. A step rule fails a run before clients notice anything. */

@@ -22,13 +22,24 @@ const facts =
     return { ...finding, links: links.filter((link) => byWorth.indexOf(link) < count) };
   };
 
-/** A failure loses its side notes and its shorter spans, but never a fact or a trial. */
+/** Leaves out the step that a story needs least, but never the marked one. */
+const leastStep: Cut = ({ links = [], ...finding }) => {
+  const ranks = links.flatMap(({ rank, isViolation }) => (isViolation ? [] : (rank ?? [])));
+  const highest = Math.max(...ranks);
+  return { ...finding, links: links.filter(({ rank, isViolation }) => isViolation ?? rank !== highest) };
+};
+
+/** A story has about ten steps, and loses at most this many. */
+const MAX_CUT_STEPS = 8;
+
+/** A failure loses its side notes, its shorter spans and the lesser steps of a story, but never a fault or a trial. */
 const OF_FAILURE: readonly Cut[] = [
   first('also', 1),
   (finding) => (finding.links?.length ? { ...finding, evidence: [] } : finding),
   spans(3),
   first('also', 0),
   spans(1),
+  ...Array.from({ length: MAX_CUT_STEPS }, () => leastStep),
 ];
 
 /** How many facts a pass shows at most. */

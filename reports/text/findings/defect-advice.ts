@@ -1,22 +1,15 @@
-/** Whose mistake a broken promise is, and what helps: an upgrade that was tried, or a workaround that fits the run. */
-import { factsOf, versionIn, versionsWith, withoutDefects } from '../../../protocol/release/release.ts';
-import { compareVersions, NEWEST } from '../../../protocol/release/versions.ts';
-import {
-  fixedText,
-  harmsUpgrades,
-  repairsOf,
-  successorsIn,
-} from '../../../scenarios/history/defect-releases.ts';
-import { upgradeCandidates } from '../../../scenarios/history/upgrade-candidates.ts';
-import { withFittingWorkaround } from '../../../scenarios/history/workarounds.ts';
+/** What is to blame for a broken promise, and what runs on other releases showed. `zabsim history` has workarounds. */
+import { compareVersions } from '../../../protocol/release/versions.ts';
+import { fixedText } from '../../../scenarios/history/defect-releases.ts';
 import { isPromise } from '../../../sim/judge/checkers/promise-names.ts';
 import { groupBy } from '../../../sim/kernel/groups.ts';
 import { counted, listed } from '../../../sim/kernel/numbers.ts';
-import type { RunPlan } from '../../../sim/model/plan/plan.ts';
 import type { BrokenBy, TriedUpgrade } from '../../../sim/model/trace/broken-by.ts';
 import { idsOf } from '../../../sim/model/trace/java-evidence.ts';
 import type { PromiseResult } from '../../../sim/model/trace/result.ts';
 import { causeText } from '../history/broken-by-text.ts';
+import { otherCommand } from '../layout/shell-words.ts';
+import { twinTable } from '../explanations/twin-text.ts';
 import type { Reasons } from './finding.ts';
 import { consequencesText } from '../explanations/story-text.ts';
 
@@ -44,7 +37,9 @@ export function blameOf(promise: Broken, release: string | undefined, namedStep?
   if (libraryDefect !== undefined)
     return {
       why: [`This is the known defect ${libraryDefect.id}. ${libraryDefect.title}`],
-      next: [`${libraryDefect.workaround} ${acceptanceText(idsOf(libraryDefect))}`],
+      next: [
+        `For a workaround, see \`zabsim history ${libraryDefect.id}\`. ${acceptanceText(idsOf(libraryDefect))}`,
+      ],
       defects: idsOf(libraryDefect),
     };
   if (givenUpBy !== undefined) return settingReasons(name, givenUpBy);
@@ -58,7 +53,8 @@ export function blameOf(promise: Broken, release: string | undefined, namedStep?
   if (brokenBy !== undefined && brokenBy.defects.length > 0)
     return {
       why,
-      next: [...againstDefects([promise], release), ...exceptionFor(brokenBy.defects, release)],
+      twin: twinTable(brokenBy),
+      trials: releaseTrials([promise]),
       commands: historyCommands(brokenBy.defects),
       defects: brokenBy.defects,
     };
@@ -68,14 +64,6 @@ export function blameOf(promise: Broken, release: string | undefined, namedStep?
     next: [`Check your changes to ZooKeeper's code. Without any, report this as a defect of ${suspect}.`],
   };
 }
-
-/** The line with which a user accepts known defects. A release that is only a list of defects was chosen for them. */
-const exceptionFor = (defects: readonly string[], release: string | undefined): string[] =>
-  release === undefined || versionIn(release) === undefined
-    ? []
-    : [
-        `To test without ${defects.length === 1 ? 'it' : 'them'}, give \`release: '${withoutDefects(release, defects)}'\`.`,
-      ];
 
 const acceptanceText = (ids: readonly string[]): string =>
   `Or accept the defect: add .allowKnown("${ids.join('", "')}") to a Java test, or --allow-known ${ids.join()} to a campaign.`;
@@ -104,117 +92,67 @@ function settingReasons(name: string, givenUpBy: NonNullable<Broken['givenUpBy']
   }
 }
 
-/** Advice on known defects that a trace of real servers shows. The failure was not rerun on other releases. */
+/** The known defects that a trace of real servers shows. The failure was not rerun on other releases. */
 export const defectReasons = (
   defects: readonly string[],
   release: string | undefined,
-  plan: RunPlan,
-): Record<'why' | 'next' | 'commands' | 'defects', readonly string[]> => ({
+): Record<'why' | 'commands' | 'defects', readonly string[]> => ({
   defects,
   why: defects.map(
     (issue) => `The trace shows a known defect of this release: ${issue} (${fixedText(issue, release)}).`,
   ),
-  next: stepsAgainst({ defects, workarounds: withFittingWorkaround(defects, plan) }, release),
   commands: historyCommands(defects),
 });
 
 const historyCommands = (defects: readonly string[]): string[] =>
   defects.map((issue) => `npx zabsim history ${issue}`);
 
-/** The steps against the defects that have broken the promises of one finding. */
-export function againstDefects(promises: readonly Broken[], release: string | undefined): string[] {
+/** What runs on other releases have shown about the promises of one finding: an upgrade, and the first one's twin. */
+export function releaseTrials(promises: readonly Broken[]): NonNullable<Reasons['trials']> {
   const causes = promises.flatMap(({ name, brokenBy }) => (brokenBy ? [{ name, ...brokenBy }] : []));
-  // Advise only the newest of the upgrades that helped. It also keeps the other promises whose defects it lacks.
+  // Only the newest of the upgrades that helped is shown. It also keeps the other promises whose defects it lacks.
   const [newest] = causes
     .filter((cause) => helpOf(cause) !== undefined)
     .toSorted((a, b) => compareVersions(helpOf(b)?.release ?? '', helpOf(a)?.release ?? ''));
   const told = causes.filter((cause) => cause === newest || helpOf(cause) === undefined);
-  return [...new Set(told.flatMap((cause) => stepsAgainst(cause, release)))];
+  const results = [...causes.slice(0, 1).flatMap(twinTexts), ...new Set(told.flatMap(upgradeTexts))];
+  // Each result begins with its flag, which is short enough not to need a line of its own.
+  return results.map((text) => ({ text, items: [] }));
 }
 
-/** `name` is that of the promise. Only the text on tried upgrades needs it. */
-type Cause = BrokenBy & { readonly name?: string };
+/** `name` is that of the promise. */
+type Cause = BrokenBy & { readonly name: string };
 
-type Help = Extract<TriedUpgrade, { outcome: 'kept' }>;
-
-const helpOf = ({ upgrades = [] }: Cause): Help | undefined =>
+const helpOf = ({ upgrades = [] }: Cause): Extract<TriedUpgrade, { outcome: 'kept' }> | undefined =>
   upgrades.find((upgrade) => upgrade.outcome === 'kept');
 
-/** Advice against known defects. Upgrades come before workarounds, because no run has tested the workarounds. */
-function stepsAgainst(cause: Cause, release: string | undefined): string[] {
+const withFlag = (release: string): string => `With ${otherCommand(['--release', release])}`;
+
+function twinTexts({ name, defects, twin }: Cause): string[] {
+  if (twin === undefined) return [];
+  const change = twin.release === undefined ? `Without ${listed(defects)}` : withFlag(twin.release);
+  const others = twin.broken.length === 0 ? '' : `, but breaks ${listed(twin.broken)}`;
+  return [`${change}, this seed keeps ${name}${others}.`];
+}
+
+function upgradeTexts(cause: Cause): string[] {
   const help = helpOf(cause);
-  if (help !== undefined) return [upgradeText(help, cause, release), ...workaroundsOf(cause, help.release)];
-  if (cause.upgrades?.[0] !== undefined) return [noHelpText(cause), ...workaroundsOf(cause)];
-  const repair = cause.upgrades === undefined ? untriedRepair(cause, release) : undefined;
-  if (repair === undefined) return [...workaroundsOf(cause), ...noRepairTexts(cause)];
-  return [untriedText(repair, cause, release), ...workaroundsOf(cause, repair)];
+  if (help === undefined) return failureTexts(cause);
+  const { release, flag, seeds } = help;
+  const change = flag === undefined ? `With ${release} in place of each affected release` : withFlag(flag);
+  const who = seeds === 1 ? 'this seed keeps' : `this seed and ${counted(seeds - 1, 'other')} keep`;
+  return [[`${change}, ${who} ${cause.name}.`, ...failureTexts(cause)].join(' ')];
 }
-
-/** A workaround is left out if the report names a `version` that lacks its defect. */
-const workaroundsOf = (
-  { defects, workarounds = withFittingWorkaround(defects) }: Cause,
-  version?: string,
-): string[] => [
-  ...new Set(
-    workarounds
-      .filter((issue) => version === undefined || hasDefect(version, issue))
-      .flatMap((issue) => factsOf(issue).workaround ?? []),
-  ),
-];
-
-const hasDefect = (version: string, issue: string): boolean => versionsWith(issue).includes(version);
-
-function upgradeText({ release: version, seeds }: Help, cause: Cause, release: string | undefined): string {
-  const lacked = cause.defects.filter((issue) => !hasDefect(version, issue));
-  const where = lacked.every((issue) => factsOf(issue).isOfClients) ? ' in the clients' : '';
-  const which = lacked.length === cause.defects.length ? '' : `, which repairs ${listed(lacked)}`;
-  const others = seeds === 1 ? '' : ` and ${counted(seeds - 1, 'other')}`;
-  return [
-    `Upgrade to ${version}${where}${which}. There the run keeps ${cause.name}, with this seed${others}.`,
-    ...(cause.upgrades?.length === 1 ? successorTexts(version, cause, release) : failureTexts(cause)),
-  ].join(' ');
-}
-
-const noHelpText = (cause: Cause): string =>
-  ['No upgrade was seen to help.', ...failureTexts(cause)].join(' ');
 
 /** What was seen on the releases that have not helped. Releases with the same result share a sentence. */
 function failureTexts({ name, upgrades = [] }: Cause): string[] {
   const seen = upgrades.flatMap((upgrade) => {
     if (upgrade.outcome === 'kept') return [];
     const { release } = upgrade;
-    if (upgrade.outcome === 'undecided') return { release, what: `the run could not test ${name}` };
-    return { release, what: `${upgrade.promise} is ${upgrade.promise === name ? 'still ' : ''}broken` };
+    if (upgrade.outcome === 'undecided') return { release, what: `the run couldn't test ${name}` };
+    return { release, what: `seed ${upgrade.seed} breaks ${upgrade.promise}` };
   });
   return [...groupBy(seen, ({ what }) => what)].map(
     ([what, group]) => `On ${listed(group.map(({ release }) => release))}, ${what}.`,
   );
-}
-
-/** Says why the nearest release with the fix is not advised: another defect does the same harm there. */
-const successorTexts = (version: string, { defects }: Cause, release: string | undefined): string[] =>
-  defects.flatMap((issue) => {
-    const [nearest = version] = repairsOf(issue, release);
-    const successors = compareVersions(nearest, version) < 0 ? successorsIn(nearest, issue) : [];
-    return successors.length === 0 ? [] : `In ${nearest}, the same harm comes from ${listed(successors)}.`;
-  });
-
-/** A release that fixes the defects, but was not tried. Defects that harm the upgrade itself are ignored. */
-function untriedRepair(cause: Cause, release: string | undefined): string | undefined {
-  const defects = cause.defects.filter((issue) => !harmsUpgrades(issue));
-  // If no upgrade from `release` fits, try from any release, because some servers or clients may run an older one.
-  return [release, undefined].flatMap((from) => upgradeCandidates({ ...cause, defects }, from))[0];
-}
-
-function untriedText(version: string, cause: Cause, release: string | undefined): string {
-  const repaired = cause.defects.filter((issue) => !harmsUpgrades(issue) && !hasDefect(version, issue));
-  return [
-    `${version} repairs ${listed(repaired)}; this failure was not run on it.`,
-    ...successorTexts(version, cause, release),
-  ].join(' ');
-}
-
-function noRepairTexts({ defects }: Cause): string[] {
-  const lasting = defects.filter((issue) => hasDefect(NEWEST, issue));
-  return lasting.length === 0 ? [] : [`No upgrade helps: ${NEWEST} still has ${listed(lasting)}.`];
 }

@@ -2,6 +2,7 @@
 import { type Meaning, SEVERITIES } from '../../../sim/model/catalogues/harm.ts';
 import type { ChainLink } from '../../../sim/model/trace/chain.ts';
 import type { TrialParagraph } from '../explanations/trial-text.ts';
+import type { TwinTable } from '../explanations/twin-text.ts';
 import type { CheckHistory } from '../explanations/znode-history-text.ts';
 import type { Repeat } from '../run/reproduce.ts';
 import type { Wait } from '../../../sim/model/trace/wait.ts';
@@ -57,6 +58,8 @@ export interface Reasons {
   /** The rule that the marked step of a story violates. It stands between the links and `why`. */
   readonly rule?: string | undefined;
   readonly why?: readonly string[] | undefined;
+  /** Where the run differs from the same seed without the known defects that are to blame. */
+  readonly twin?: TwinTable | undefined;
   /** How long clients waited, and what each part of that time was spent on. */
   readonly wait?: Wait | undefined;
   /** The line above the parts of the wait. Missing if the headline has given its length. */

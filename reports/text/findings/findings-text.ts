@@ -9,6 +9,7 @@ import { cutToFit, type Shown } from './cuts.ts';
 import { repeatLines } from '../run/reproduce.ts';
 import { trialLines } from '../explanations/trial-text.ts';
 import { storyLines } from '../explanations/story-text.ts';
+import { twinLines } from '../explanations/twin-text.ts';
 import { checkHistoryLines } from '../explanations/znode-history-text.ts';
 import { type Evidence, type Finding, KINDS, titleOf } from './finding.ts';
 import { lengthText, waitRows } from '../explanations/wait-text.ts';
@@ -132,7 +133,9 @@ function briefLinks(finding: Finding): readonly ChainLink[] {
   return why.length === 0 ? links.slice(0, 1) : [];
 }
 
-const hasStory = ({ links = [] }: Finding): boolean => links.some(({ isViolation }) => isViolation);
+/** A story has a violation. It has no mark if the run without the blamed defects shares all of its violations. */
+const hasStory = ({ links = [] }: Finding): boolean =>
+  links.some((link) => (link.isViolation ?? link.violates ?? link.promise) !== undefined);
 
 /** The violating step, and the proposal (the first link with `copies`), since the step may call the txn "it". */
 const violationIn = ({ links = [] }: Finding): readonly ChainLink[] =>
@@ -158,6 +161,7 @@ export function findingLines(finding: Shown, style: TextStyle, evidenceRoom = In
       ],
       style,
     ),
+    ...row('Diff', twinLines(finding.twin, { ...style, columns: style.columns - LABEL_WIDTH }), style),
     ...row('Steps', steps, style),
     ...row('Phases', waitLines(finding, style), style),
     ...row(

@@ -28,7 +28,7 @@ import { javaLines } from '../explanations/java-evidence-text.ts';
 import { splitBrainText, stepText } from '../metrics/split-brain-text.ts';
 import { UNWRAPPED } from '../explanations/znode-history-text.ts';
 import { chainReasons, outageReasons } from './chain-reasons.ts';
-import { againstDefects, blameOf } from './defect-advice.ts';
+import { blameOf, releaseTrials } from './defect-advice.ts';
 import { type Evidence, type Finding, firstLines, lastLines, withFullStop } from './finding.ts';
 import { faultsText, reproducedIn, type Run } from './reasons.ts';
 import { refusalTexts } from './setting-findings.ts';
@@ -107,7 +107,7 @@ export function promiseFinding(
     ...(voidedBy !== undefined && { next: [] }),
     ...(further.length > 0 &&
       !promise.givenUpBy && {
-        next: againstDefects([promise, ...others], run.result.release),
+        trials: releaseTrials([promise, ...others]),
         defects: [promise, ...others].flatMap(({ brokenBy }) => brokenBy?.defects ?? []),
       }),
     history: withWaitsInHistory(promise).story,

@@ -4,7 +4,7 @@ import type { PlannedRun, RunPlan } from '../../../sim/model/plan/plan.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import type { RunResult } from '../../../sim/model/trace/result.ts';
 import { rerun } from '../../history/responsible-defects.ts';
-import { defectsAndAdvice } from '../../history/try-upgrades.ts';
+import { withDefectsAndAdvice } from '../../history/try-upgrades.ts';
 import { BUILD_ID } from '../../io/build-id.ts';
 import type { DefectExplanation, FuzzOutcome } from '../../stored/failures.ts';
 import { withAllowedDefects } from '../allowed-defects.ts';
@@ -37,8 +37,8 @@ export function makeRun(run: NumberedRun | PlannedRun): FuzzOutcome {
 export function explainRun({ run, promise }: ExplainJob): DefectExplanation {
   const { plan, seed } = planned(run);
   const { promises } = runSimulation(plan, seed);
-  const brokenBy = defectsAndAdvice(promise, { plan, seed, promises }, rerun);
-  return { ...meaningOf(promises.find(({ name }) => name === promise)), ...(brokenBy && { brokenBy }) };
+  const advised = withDefectsAndAdvice(promise, { plan, seed, promises }, rerun);
+  return { ...meaningOf(advised), ...(advised?.brokenBy && { brokenBy: advised.brokenBy }) };
 }
 
 type Told = Partial<Meaning> & Pick<DefectExplanation, 'givenUpBy' | 'goesOnToBreak' | 'chain'>;

@@ -17,7 +17,7 @@ import { brokenPromiseOf } from '../run-one.ts';
 import { addedFaultPasses } from '../shrink/added-faults.ts';
 import { struckBy } from '../shrink/attempts.ts';
 import { shrinkPlan, type Shrunk } from '../shrink/shrink.ts';
-import { defectsAndAdvice } from '../../history/try-upgrades.ts';
+import { withDefectsAndAdvice } from '../../history/try-upgrades.ts';
 import { addedKindsIn } from '../around-scenario/added-kinds.ts';
 import { drawRunOfScenario, ownFaultsOf } from '../around-scenario/draw.ts';
 import { withFairLimits } from '../around-scenario/fair-limits.ts';
@@ -120,15 +120,19 @@ export class ScenarioCampaign implements CampaignKind {
     const { name } = run.failure;
     // The search for the responsible defects switches them off, which only simulated servers allow.
     const isSearched = isPromise(name) && this.#hosts.servers === undefined;
+    const advised = isSearched ? this.#defectsBehind(run) : undefined;
+    const described = this.#describe({ ...run, ownFaults: this.#ownFaults });
     return {
-      ...(isSearched && { brokenBy: this.#defectsBehind(run) }),
-      ...this.#describe({ ...run, ownFaults: this.#ownFaults }),
+      ...(isSearched && { brokenBy: advised?.brokenBy }),
+      ...described,
+      // The comparison with the run without the defects may have moved the story's mark.
+      ...(advised?.brokenBy?.twin && advised.chain && { chain: advised.chain }),
     };
   }
 
-  #defectsBehind({ plan, seed, result, failure }: FailedRun): DefectExplanation['brokenBy'] {
+  #defectsBehind({ plan, seed, result, failure }: FailedRun): PromiseResult | undefined {
     const failed = { plan: this.#attached(plan), seed, promises: result.promises };
-    return defectsAndAdvice(failure.name, failed, (other) => this.runAgain(other, { slices: false }));
+    return withDefectsAndAdvice(failure.name, failed, (other) => this.runAgain(other, { slices: false }));
   }
 
   get #ownFaults(): number {

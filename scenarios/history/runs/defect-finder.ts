@@ -1,8 +1,9 @@
 import { isBroken, type PromiseResult } from '../../../sim/model/trace/result.ts';
 import { driveAsync } from '../../io/drive-search.ts';
-import { RunCrashed, type RunRequest, runForPromises } from '../../io/run-to-end.ts';
+import { RunCrashed, type RunRequest, runForPromises, withPauses } from '../../io/run-to-end.ts';
 import { knownDefectsOf } from '../plan-defects.ts';
 import { explainBrokenPromises, type JudgedPlan } from '../responsible-defects.ts';
+import { withTwins } from '../twin.ts';
 import { needsAdvice, type UpgradeRun, withAdvice, withWorkarounds, CRASHED } from '../try-upgrades.ts';
 
 /** A run that has ended, with its promises. */
@@ -63,11 +64,12 @@ export class DefectFinder {
     this.#signal = signal;
   }
 
-  /** Returns what `findResponsibleDefects` does, with the advice that fits the run. */
+  /** Returns what `findResponsibleDefects` does, with the twin of the run and the advice that fits it. */
   async explain(run: JudgedRequest, onRerun?: OnRerun): Promise<readonly PromiseResult[] | undefined> {
     if (!run.promises.some(isBroken) || knownDefectsOf(run.plan).length === 0) return run.promises;
     this.#failures++;
-    const promises = await this.#findDefects(run, onRerun);
+    const blamed = await this.#findDefects(run, onRerun);
+    const promises = blamed && (await withPauses(withTwins({ ...run, promises: blamed }), this.#signal));
     return promises && this.#advise({ ...run, promises });
   }
 

@@ -2,7 +2,8 @@
 import { REPAIRED } from '../../../protocol/release/release.ts';
 import type { SimulationOptions } from '../../../sim/run/simulation.ts';
 import { type Divergence, DivergenceFinder } from '../../../sim/model/trace/divergence.ts';
-import { runSideBySide } from '../../io/run-to-end.ts';
+import { isBroken } from '../../../sim/model/trace/result.ts';
+import { runSideBySide, withPauses } from '../../io/run-to-end.ts';
 import type { Seeds } from '../../io/seeds.ts';
 import {
   breaksPromise,
@@ -11,6 +12,8 @@ import {
   type KnownDefect,
   passesWithout,
 } from '../known-defect.ts';
+import type { JudgedPlan } from '../responsible-defects.ts';
+import { withTwins } from '../twin.ts';
 
 /** Also finds where the two runs diverge. Returns undefined if `signal` aborts. */
 export async function demonstrateDefect(
@@ -20,7 +23,20 @@ export async function demonstrateDefect(
 ): Promise<{ readonly runs: DefectRuns; readonly divergence: Divergence | undefined } | undefined> {
   const finder = new DivergenceFinder();
   const runs = await runPair(defect, seed, [{ sinks: [finder.first] }, { sinks: [finder.second] }], signal);
-  return runs && { runs, divergence: finder.divergence() };
+  const marked = runs && (await withPauses(withTwins(blamedRun(runs)), signal));
+  if (runs === undefined || marked === undefined) return undefined;
+  return {
+    runs: { ...runs, withDefect: { ...runs.withDefect, promises: marked } },
+    divergence: finder.divergence(),
+  };
+}
+
+/** The run with the defect, in which the promise of the defect's scenario is blamed on it. */
+function blamedRun({ defect: { id, plan, promise }, seed, withDefect }: DefectRuns): JudgedPlan {
+  const promises = withDefect.promises.map((one) =>
+    one.name === promise && isBroken(one) ? { ...one, brokenBy: { defects: [id] } } : one,
+  );
+  return { plan: { ...plan, release: id }, seed, promises };
 }
 
 /**

@@ -7,9 +7,9 @@ import { type Party, processOf } from '../../model/trace/party.ts';
 import type { Breach } from './breach.ts';
 import { sessionSteps, trafficSteps, watchSteps } from './client.ts';
 import { is, type Moment, type Recording } from '../recording.ts';
-import { offered, type Step, withMore } from './steps.ts';
+import { keyStep, offered, type Step } from './steps.ts';
 import { finderOf } from '../trees-of-servers.ts';
-import { txnName } from './words.ts';
+import type { Reading } from './readings.ts';
 
 type Proposal = Moment<'proposed'>;
 
@@ -38,9 +38,9 @@ export function clientSteps(run: Recording, breach: Breach): readonly Step[] {
     ...calls.flatMap((call) => callSteps(run, call, [...changes, ...named])),
     ...(promise === 'watches'
       ? clients.flatMap((client) => watchSteps(run, client, paths, [...changes, ...named], until))
-      : offered(run, { change: changes })),
+      : offered({ change: changes })),
     ...sessionSteps(run, breach),
-    ...offered(run, { change: identities.slice(-2) }),
+    ...offered({ change: identities.slice(-2) }),
     ...(needsTraffic ? clients.flatMap((client) => trafficSteps(run, client, until)) : []),
   ];
 }
@@ -88,15 +88,16 @@ function callSteps(
   changes: readonly Proposal[],
 ): readonly Step[] {
   if (answered === undefined || arrived === undefined || proposal !== undefined)
-    return offered(run, { key: [arrived ?? invoked, answered] });
+    return offered({ key: [arrived ?? invoked, answered] });
   const tree = run.treeOf(arrived.party, answered);
   const missed = changes.findLast(
     ({ event: { txn } }) => run.isCommitted(txn, arrived) && finderOf(txn)(tree) === 'no',
   );
-  const lack =
-    missed && `. The tree of ${run.nameOf(arrived.party)} still lacked ${txnName(run, missed.event.txn)}`;
-  return [...offered(run, { key: [arrived] }), ...withMore(offered(run, { key: [answered] }), lack ?? '')];
+  return [keyStep(arrived, []), keyStep(answered, unapplied(arrived.party, missed?.event.txn))];
 }
+
+const unapplied = (server: Party, txn: Txn | undefined): readonly Reading[] =>
+  txn === undefined ? [] : [{ of: 'unapplied', server, txn }];
 
 // ------------------------------------------------------------------------------------------------ changes
 
@@ -122,12 +123,6 @@ function changesOf(
   if (own.length + kin.length === 0)
     return changing((changed, path) => parentOf(changed) === parentOf(path)).slice(-1);
   return [...new Set([...own, ...kin])].sort((a, b) => a.index - b.index);
-}
-
-/** A clause that says which old data or ACL the tree still had while this txn was not applied. */
-function oldPartOf({ body }: Txn): string {
-  if (body.type === 'setACL') return `, so its tree still had the old ACL of ${body.path}`;
-  return body.type === 'setData' ? `, so its tree still had the old data of ${body.path}` : '';
 }
 
 /** The arrival of this txn's request at the learner that has forwarded it to the leader. */
@@ -163,9 +158,6 @@ function writeSteps(
     const isOwn = party === write.party && index < write.index && !hasFailed(txn.body);
     return isOwn && finderOf(txn)(write.tree) === 'no';
   })?.event.txn;
-  const checked =
-    pending &&
-    `. When it checked this request, it had not yet applied ${txnName(run, pending)}${oldPartOf(pending)}`;
   const isJudged = breach.violation.rule.isOfProposal === true && breach.scope.zxids?.[0] === zxid;
   const forwarded = run.last(
     write.party,
@@ -177,13 +169,12 @@ function writeSteps(
   const arrival = forwarded && arrivalOf(run, forwarded, write.event.txn);
   const commit = run.last(write.party, breach.moment, ['committed'], ({ event }) => event.zxid === zxid);
   return [
-    ...withMore(offered(run, { key: [write] }), checked ?? '', isJudged || undefined),
+    keyStep(write, unapplied(write.party, pending), isJudged || undefined),
     ...offered(
-      run,
       arrival && isOvertaken(run, arrival, forwarded)
         ? { key: [arrival, forwarded] }
         : { change: [forwarded] },
     ),
-    ...offered(run, { context: [commit] }),
+    ...offered({ context: [commit] }),
   ];
 }

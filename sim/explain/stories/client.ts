@@ -5,7 +5,7 @@ import { pathsIn } from '../code/scope.ts';
 import { isServer, type Party } from '../../model/trace/party.ts';
 import { type Breach, serverOf } from './breach.ts';
 import { is, type Moment, type Recording } from '../recording.ts';
-import { offered, type Step, withMore } from './steps.ts';
+import { keyStep, offered, type Step } from './steps.ts';
 
 /** A story shows at most this many events of each kind before a violation. */
 const LAST = { requests: 3, replies: 2, events: 2, ofSession: 7, moves: 2 };
@@ -29,7 +29,7 @@ export function trafficSteps(run: Recording, client: Party, until: Moment): read
   const replies = run
     .between(client, undefined, until)
     .filter(({ event }) => event.type === 'delivered' && event.packet.type === 'reply');
-  return offered(run, { change: [...telling.slice(-LAST.requests), ...replies.slice(-LAST.replies)] });
+  return offered({ change: [...telling.slice(-LAST.requests), ...replies.slice(-LAST.replies)] });
 }
 
 // ------------------------------------------------------------------------------------------------ watches
@@ -65,7 +65,7 @@ export function watchSteps(
     .filter((one) => is(one, 'watchEvent') && covers(one.event.path));
   return [
     ...overtakingSteps(run, client, requests),
-    ...offered(run, {
+    ...offered({
       key: [
         ...requests.slice(-LAST.requests).map((request) => answerTo(request) ?? request),
         ...changes.map((change) => appliedAt(change) ?? change),
@@ -92,11 +92,8 @@ export function overtakingSteps(run: Recording, client: Party, requests: readonl
   const early = run
     .between(reset.party, connect, reset)
     .filter(has((body) => !isSetWatches(body) && !MAY_COME_FIRST.includes(body.op)));
-  return withMore(
-    offered(run, { key: early.slice(0, LAST.requests) }),
-    ', before its setWatches',
-    'watchesComeFirst',
-  );
+  const steps = early.slice(0, LAST.requests).map((one) => keyStep(one, [], 'watchesComeFirst'));
+  return steps.length === 0 ? [] : [...steps, ...offered({ subject: [reset] })];
 }
 
 const MAY_COME_FIRST: readonly string[] = ['auth', 'sasl', 'ping'];
@@ -137,7 +134,7 @@ export function sessionSteps(
     .filter((one) => is(one, 'keeperState'))
     .filter(({ party, event }) => clients.includes(party) && event.sessionId !== NO_SESSION);
   if (promise !== 'sessions-and-ephemerals' && promise !== 'requests-answered')
-    return offered(run, { [states.length > clients.length ? 'change' : 'context']: states.slice(-2) });
+    return offered({ [states.length > clients.length ? 'change' : 'context']: states.slice(-2) });
   const ids = [
     ...sessions,
     ...clients.flatMap((client) => states.findLast(({ party }) => party === client)?.event.sessionId ?? []),
@@ -150,7 +147,7 @@ export function sessionSteps(
     (one) => is(one, 'established') && one.index > (life[0]?.index ?? Infinity),
   );
   const signOfLife = past.findLast((one) => isReportOf(one, ids) || requestAt(one, clients) !== undefined);
-  return offered(run, {
+  return offered({
     key: [...moves.slice(-LAST.moves), ...(moves.length > 1 ? renewals.slice(-LAST.moves) : [])],
     change: [
       ...life.slice(-LAST.ofSession),

@@ -1,11 +1,10 @@
 /** The steps of a story about the last reconfiguration: who proposed it, and which servers switched to its members. */
 import { configurationIn } from '../../../protocol/membership.ts';
+import type { Zxid } from '../../../protocol/zxid.ts';
 import { groupBy } from '../../kernel/groups.ts';
-import { clockTime } from '../../kernel/time.ts';
 import { is, type Moment, type Recording } from '../recording.ts';
-import { offered, type Step, withMore } from './steps.ts';
+import { keyStep, offered, type Step } from './steps.ts';
 import { keyOf } from '../trees-of-servers.ts';
-import { names, packetName } from './words.ts';
 
 export const isReconfig = (moment: Moment): boolean =>
   is(moment, 'proposed') && moment.event.txn.body.type === 'reconfig';
@@ -41,15 +40,15 @@ export function memberSteps(run: Recording, until: Moment): readonly Step[] {
   );
   const saves = later.filter((one) => is(one, 'configurationWritten') && one.event.next !== undefined);
   return [
-    ...early.flatMap((moment) => earlySwitch(run, moment)),
-    ...withMore(
-      offered(run, { key: [commit] }),
-      behind.length === 0
-        ? ''
-        : `. ${names(run, behind)} had not switched to these members by ${clockTime(until.at)}`,
-    ),
-    ...withMore(offered(run, { key: firstOfEachServer(ignored) }), ', but did not switch'),
-    ...offered(run, { key: [proposal], change: switches, context: firstOfEachServer(saves) }),
+    ...early.flatMap((moment) => earlySwitch(run, moment, txn.zxid)),
+    ...(commit && behind.length > 0
+      ? [keyStep(commit, [{ of: 'oldMembers', servers: behind, until: until.at }])]
+      : []),
+    ...offered({
+      key: [proposal, commit, ...firstOfEachServer(ignored)],
+      change: switches,
+      context: firstOfEachServer(saves),
+    }),
   ];
 }
 
@@ -64,18 +63,15 @@ function isTakeover(run: Recording, moment: Moment, proposal: Moment): boolean {
 }
 
 /** The step of a server that switched to uncommitted members. The packet that brought them shows who is to blame. */
-function earlySwitch(run: Recording, moment: Moment): readonly Step[] {
+function earlySwitch(run: Recording, moment: Moment, zxid: Zxid): readonly Step[] {
   const brought = run.last(
     moment.party,
     moment,
     ['delivered'],
     ({ event }) => 'config' in event.packet && event.packet.config !== undefined,
   );
-  const source =
-    brought && `. They had come with ${packetName(run, brought)} from ${run.nameOf(brought.event.from)}`;
-  return withMore(
-    offered(run, { key: [moment] }),
-    `, although no leader had committed them${source ?? ''}`,
-    'membersNeedCommit',
-  );
+  return [
+    keyStep(moment, [{ of: 'commit', zxid, isCommitted: false }], 'membersNeedCommit'),
+    ...offered({ key: [brought] }),
+  ];
 }

@@ -5,8 +5,7 @@ import { compareVotes } from '../chains/election.ts';
 import { is, type Moment, type Recording } from '../recording.ts';
 import { isReportOf } from './client.ts';
 import { fromMs } from '../../kernel/time.ts';
-import { offered, type Step, withMore } from './steps.ts';
-import { voteValues } from './words.ts';
+import { keyStep, type Step } from './steps.ts';
 
 /** The first time that the server has changed its vote to a worse candidate. Two such votes can chase each other. */
 export function worseVoteSteps(run: Recording, server: Party, until: Moment): readonly Step[] {
@@ -15,12 +14,7 @@ export function worseVoteSteps(run: Recording, server: Party, until: Moment): re
     const before = votes[index - 1];
     if (before === undefined || !is(before, 'voteChanged') || !is(vote, 'voteChanged')) continue;
     if (before.event.round !== vote.event.round || compareVotes(vote.event, before.event) >= 0) continue;
-    const better = `${run.nameOf(before.event.leader)} (${voteValues(before.event)})`;
-    return withMore(
-      offered(run, { key: [vote] }),
-      `, although it had voted for the better ${better}`,
-      'votesImprove',
-    );
+    return [keyStep(vote, [{ of: 'vote', vote: before }], 'votesImprove')];
   }
   return [];
 }
@@ -32,11 +26,11 @@ export function unproposedCommitSteps(run: Recording, server: Party, until: Mome
     .filter((one) => is(one, 'delivered'));
   const proposed = new Set<number>();
   for (const moment of packets) {
-    const { from, packet } = moment.event;
+    const { packet } = moment.event;
     if (packet.type === 'PROPOSAL') proposed.add(packet.txn.zxid);
     if (packet.type !== 'COMMIT' || proposed.has(packet.zxid)) continue;
-    const more = `, although ${run.nameOf(from)} had not sent it the PROPOSAL`;
-    return withMore(offered(run, { key: [moment] }), more, 'proposalComesFirst');
+    const received = { of: 'packets', zxid: packet.zxid, proposal: false, commit: true } as const;
+    return [keyStep(moment, [received], 'proposalComesFirst')];
   }
   return [];
 }
@@ -54,6 +48,5 @@ export function unreportedSessionSteps(run: Recording, session: SessionId, until
   );
   const tick = fromMs(run.znodes.plan.ensemble.tickTime);
   if (heard === undefined || heard.party === until.party || until.at - heard.at < tick) return [];
-  const more = `, but none of its later answers to the pings of ${run.nameOf(until.party)} named that session`;
-  return withMore(offered(run, { key: [heard] }), more);
+  return [keyStep(heard, [{ of: 'noTouch', server: until.party, until: until.at }])];
 }

@@ -11,10 +11,10 @@ import { faultsIn, type PastFault } from '../chains/faults.ts';
 import type { RunHistory } from '../history.ts';
 import type { Breach } from './breach.ts';
 import { is, type Moment, type Recording } from '../recording.ts';
-import { whatHappened } from './sentences.ts';
-import type { Step } from './steps.ts';
-import { names } from './words.ts';
-import { isIn } from '../../kernel/groups.ts';
+import { sentencesOf } from './readings.ts';
+import { byIndex, type Step } from './steps.ts';
+import { listed } from '../../kernel/numbers.ts';
+import { groupBy, isIn } from '../../kernel/groups.ts';
 
 export interface Row {
   readonly moment: Moment;
@@ -22,13 +22,26 @@ export interface Row {
   readonly violates?: Step['violates'];
 }
 
-function eventLink({ nameOf }: RunHistory, { at, party, event, index }: Moment, text: string): ChainLink {
+/** Where a row's event is in the trace. */
+function placeOf({ nameOf }: Recording, { at, party, event, index }: Moment): Omit<ChainLink, 'text'> {
   const who = party === ENVIRONMENT ? {} : { who: nameOf(party) };
-  return { atMs: toMs(at), text, proof: { event: event.type, ...who, atMs: toMs(at), index } };
+  return { atMs: toMs(at), proof: { event: event.type, ...who, atMs: toMs(at), index } };
+}
+
+/** The link of a step. `namesRole` adds that the server is an observer. */
+export function stepLink(run: Recording, step: Omit<Step, 'weight'>, namesRole = false): ChainLink {
+  const { moment, also = [] } = step;
+  const [event, ...readings] = sentencesOf(run, step);
+  const parties = [...also, moment].map(({ party }) => party).toSorted((a, b) => a - b);
+  const who =
+    listed(parties.map(run.nameOf)) + (namesRole ? ', an observer,' : also.length > 0 ? ' each' : '');
+  const since = clockTime((also[0] ?? moment).at);
+  const period = since === clockTime(moment.at) ? '' : ` (the first at ${since})`;
+  return { ...placeOf(run, moment), text: `${[`${who} ${event}${period}`, ...readings].join('. ')}.` };
 }
 
 /** A story names at most this many faults, and says for at most this many servers what they wait for. */
-const MAX = { faults: 3, waits: 3 };
+const MAX = { faults: 3, waits: 2 };
 
 /** The rows, in the order of the trace. The last of the `breaches` is the harm: the violation that is explained. */
 export function rowsOf(
@@ -43,20 +56,26 @@ export function rowsOf(
   // Such a step is left out if a checker's finding is at the same event, because the finding already describes it.
   const isRepeated = ({ moment }: Step): boolean =>
     is(moment, 'protocolError', 'exited', 'watchEvent') && findings.some((row) => row.moment === moment);
-  const shown = steps.filter((step) => !isRepeated(step));
+  const faults = harm === undefined ? [] : faultRows(history, steps, harm);
+  // A crash needs no row beside that of its power loss, unless it has more to tell.
+  const isPlainCrash = ({ moment, readings = [] }: Step): boolean =>
+    is(moment, 'crashed') &&
+    readings.length + moment.event.lost === 0 &&
+    faults.some(({ fault }) => tells(moment, fault));
+  const shown = steps.filter((step) => !isRepeated(step) && !isPlainCrash(step));
   const ofObservers = firstStepsOfObservers(history.recording, shown);
   return [
-    ...(harm === undefined ? [] : faultRows(history, steps, harm)),
+    ...faults,
     ...shown.map((step) => stepRow(history, step, ofObservers.includes(step))),
     ...findings,
-  ].sort((a, b) => a.moment.index - b.moment.index);
+  ].sort(byIndex);
 }
 
 // ------------------------------------------------------------------------------------------------ steps and faults
 
 const isKill = ({ definition }: PastFault): boolean => definition.effect === 'kills';
 
-/** Whether the step for this event, a crash or damaged data, also stands for the fault, which then needs no row. */
+/** Whether this event, a crash or damaged data, is the direct effect of the fault. */
 const tells = (moment: Moment, fault: PastFault): boolean =>
   fault.at <= moment.at &&
   isIn(fault.targets, moment.party) &&
@@ -66,60 +85,58 @@ const tells = (moment: Moment, fault: PastFault): boolean =>
 
 /** The first step that each observer takes alone. Its row names the role, because observers follow other rules. */
 function firstStepsOfObservers(run: Recording, steps: readonly Step[]): readonly Step[] {
-  const inOrder = steps.toSorted((a, b) => a.moment.index - b.moment.index);
   return run.servers.flatMap(
     (server) =>
-      inOrder.find(
+      steps.find(
         ({ moment, also = [] }) =>
           moment.party === server && also.length === 0 && run.observes(server, moment),
       ) ?? [],
   );
 }
 
-function stepRow(history: RunHistory, { moment, did, also = [], violates }: Step, namesRole: boolean): Row {
-  const fault = faultsIn(history).findLast((one) => tells(moment, one));
-  const power = fault?.cause.id === 'powerLoss' ? 'lost power and ' : '';
-  const who = names(
-    history.recording,
-    [...also, moment].map(({ party }) => party),
-  );
-  const since = clockTime((also[0] ?? moment).at);
-  const period = since === clockTime(moment.at) ? '' : ` (from ${since} on)`;
-  const link = eventLink(
-    history,
-    moment,
-    `${who}${namesRole ? ', an observer,' : ''} ${power}${did}${period}.`,
-  );
-  const index = fault?.cause.fault;
-  return { moment, link: { ...link, ...(index !== undefined && { fault: index }) }, violates };
+function stepRow(history: RunHistory, step: Step, namesRole: boolean): Row {
+  const { moment, violates } = step;
+  const fault = faultsIn(history).findLast((one) => tells(moment, one))?.cause.fault;
+  const link = stepLink(history.recording, step, namesRole);
+  return { moment, link: { ...link, ...(fault !== undefined && { fault }) }, violates };
 }
 
 /** The rows for the faults that hit the servers and clients of the story during its time. */
-function faultRows(history: RunHistory, steps: readonly Step[], harm: Breach): readonly Row[] {
+function faultRows(
+  history: RunHistory,
+  steps: readonly Step[],
+  harm: Breach,
+): readonly (Row & { fault: PastFault })[] {
   const told = steps.flatMap(({ moment, also = [] }) => [moment, ...also]);
   const parties = new Set([...told.map(({ party }) => party), ...harm.servers, ...harm.clients]);
   const from = harm.isStandstill ? 0 : (steps[0]?.moment.at ?? 0);
-  // A plain restart needs no row, because the step in which the server starts shows it.
+  const isOfStep = (fault: PastFault): boolean =>
+    told.some((one) => faultsIn(history).findLast((other) => tells(one, other)) === fault);
+  // A plain restart, crash or damage needs no row if a step shows it. A crash doesn't show that the power was lost.
   const isTold = (fault: PastFault): boolean =>
     isRestart(fault.entry.fault)
       ? restartDetail(fault.entry.fault) === ''
-      : told.some((one) => tells(one, fault));
+      : isOfStep(fault) && fault.cause.id !== 'powerLoss';
   const concerns = ({ endedAt, targets }: PastFault): boolean =>
     endedAt >= from && targets.some((one) => parties.has(one) || (harm.isStandstill && isServer(one)));
-  const moments = history.recording.moments.filter((one) => is(one, 'fault'));
   const rows = faultsIn(history)
-    .filter((fault) => concerns(fault) && !isTold(fault) && fault.whyIdle?.() === undefined)
+    .filter(
+      (fault) => (concerns(fault) || isOfStep(fault)) && !isTold(fault) && fault.whyIdle?.() === undefined,
+    )
     .flatMap((fault) => {
-      const moment = moments[fault.cause.fault ?? -1];
+      const moment = history.recording.last(ENVIRONMENT, fault, ['fault']);
       const link = linkOf(history, { kind: 'fault', index: fault.index, fault });
       const change = restartDetail(fault.entry.fault);
       if (moment === undefined || moment.index > harm.moment.index) return [];
       return [{ fault, moment, link: { ...link, text: `${link.text.slice(0, -1)}${change}.` } }];
     });
   const violation = steps.find(({ violates }) => violates !== undefined)?.moment ?? harm.moment;
-  // The last faults before the violation rank first. Crashes rank last: if one mattered, a step would show it.
+  // The last faults before the violation rank first. Crashes rank last. But a fault ranks before all others
+  // if a step shows its effect, or if it lasts through a standstill.
   const rank = ({ fault, moment }: (typeof rows)[number]): number =>
-    Number(moment.index > violation.index) + 2 * Number(isKill(fault));
+    isOfStep(fault) || (harm.isStandstill && fault.endedAt >= harm.at)
+      ? -1
+      : Number(moment.index > violation.index) + 2 * Number(isKill(fault));
   const distinct = new Map(rows.map((row) => [`${row.moment.at} ${row.link.text}`, row]));
   return [...distinct.values()]
     .toSorted((a, b) => rank(a) - rank(b) || b.moment.index - a.moment.index)
@@ -144,7 +161,12 @@ function findingRows(history: RunHistory, breach: Breach, isHarm: boolean): read
   const { promise, moment } = breach;
   return findingsOf(history.recording, breach, isHarm).map((lines, index) => ({
     moment,
-    link: { ...eventLink(history, moment, sentenceOf(lines, history)), atMs: toMs(breach.at), promise },
+    link: {
+      ...placeOf(history.recording, moment),
+      text: sentenceOf(lines, history),
+      atMs: toMs(breach.at),
+      promise,
+    },
     violates: index === 0 || undefined,
   }));
 }
@@ -154,12 +176,14 @@ function findingsOf(run: Recording, breach: Breach, isHarm: boolean): readonly (
   const { moment, violation, notes, naming } = breach;
   // The checker would only add that the packet came from the ensemble, which the steps show.
   if (isViolationOf(violation, unhandledPacket) && is(moment, 'protocolError'))
-    return [[`${run.nameOf(moment.party)} ${whatHappened(run, moment)}`]];
+    return [[`${run.nameOf(moment.party)} ${sentencesOf(run, { moment }).join()}`]];
   const words = wordsFor(naming, 'story');
   const ofKind = (kind: string): readonly string[] =>
     notes.filter((one) => one.kind === kind).flatMap((one) => one.text(words));
   const facts = ofKind('fact');
-  const waits = isHarm ? ofKind('stall').slice(0, MAX.waits) : [];
+  // Servers often wait for the same thing, in words that differ only in their numbers.
+  const kinds = groupBy(isHarm ? ofKind('stall') : [], (wait) => wait.replace(/\d+/g, ''));
+  const waits = [...kinds.values()].slice(0, MAX.waits).map(([first]) => first);
   // The waits replace the list of states at the end of a rule's text, and a wrong znode replaces two digests.
   const ofRule = violationLines(violation, words).slice(0, waits.length > 0 ? 2 : Infinity);
   const lines =

@@ -1,11 +1,12 @@
 /** The steps of a story about one server: its epoch, role, last packets and files, and why it did not serve. */
 import type { Packet } from '../../../protocol/packets.ts';
 import { groupBy } from '../../kernel/groups.ts';
+import { fromMs } from '../../kernel/time.ts';
 import { kindOfPacket } from '../../model/trace/packet-kinds.ts';
 import { isServer, type Party } from '../../model/trace/party.ts';
 import type { TraceEventType } from '../../model/trace/trace-events.ts';
 import { is, type Moment, type Recording } from '../recording.ts';
-import { offered, type Step, withMore } from './steps.ts';
+import { keyStep, offered, type Step, Weight } from './steps.ts';
 
 const isRoleEnd = (moment: Moment): boolean =>
   is(moment, 'crashed', 'exited') ||
@@ -91,7 +92,7 @@ export function epochSteps(
     ...ofTypes(earlier, 'logTruncated', 'snapshotInstalled').slice(-1),
     ...lastReading(run, server, until),
   ];
-  return offered(run, {
+  return offered({
     key: [
       ...ofTypes(earlier, 'established', 'epochAcked').filter(isNamed),
       ...ofTypes(present, 'elected', 'epochFixed', 'epochAcked', 'established'),
@@ -129,7 +130,7 @@ export function roleSteps(run: Recording, server: Party, until: Moment): readonl
     'servingReadOnly',
   );
   const isJoining = ofTypes(present, 'serving').every(({ at }) => at === until.at);
-  return offered(run, {
+  return offered({
     key: [
       ...troubles.slice(-2),
       present.find(isRoleEnd) ?? ofTypes(present, 'stoppedServing')[0],
@@ -164,7 +165,7 @@ export function packetSteps(
   // Many packets of one type must not crowd out the DIFF or the NEWLEADER before them.
   const isLastOfRow = ({ event }: Moment<'delivered'>, position: number): boolean =>
     event.packet.type !== packets[position + 1]?.event.packet.type || position === packets.length - 2;
-  return offered(run, { change: packets.filter(isLastOfRow).slice(-LAST_PACKETS) });
+  return offered({ change: packets.filter(isLastOfRow).slice(-LAST_PACKETS) });
 }
 
 /** What the server had last written to its disk, how its process ended, and what it found when it started. */
@@ -179,7 +180,7 @@ export function fileSteps(run: Recording, server: Party, until: Moment): readonl
     'snapshotInstalled',
     'configurationWritten',
   );
-  return offered(run, {
+  return offered({
     key: ofTypes(own, 'crashed', 'exited', 'writeFailed', 'dataDamaged').slice(-3),
     change: [...ofTypes(own, 'snapshotWritten').slice(-2), ...lastOfEachKind(writes)],
     context: ofTypes(own, 'recovered', 'snapshotStarted', 'newLeaderAcked').slice(-2),
@@ -198,7 +199,7 @@ export function absenceSteps(run: Recording, server: Party, until: Moment): read
   const epochs = ofTypes(since, 'epochWritten');
   return [
     ...answersToVote(run, server, until),
-    ...offered(run, {
+    ...offered({
       key: firstOfEachKind(failures),
       change: [
         ...firstOfEachKind([
@@ -214,19 +215,43 @@ export function absenceSteps(run: Recording, server: Party, until: Moment): read
   ];
 }
 
+/** For a server that has chosen the same other server as its leader again and again: the first of these elections. */
+export function repeatedChoiceSteps(run: Recording, server: Party, until: Moment): readonly Step[] {
+  const choices = run
+    .between(server, run.last(server, until, ['serving']), until)
+    .filter((one) => is(one, 'elected'))
+    .filter(({ event }) => event.leader !== server);
+  const [most] = [...groupBy(choices, ({ event }) => event.leader).values()].toSorted(
+    (a, b) => b.length - a.length,
+  );
+  const last = most?.at(-1);
+  if (most === undefined || last === undefined || most.length === 1) return [];
+  const repeats = {
+    of: 'choices',
+    leader: last.event.leader,
+    times: most.length - 1,
+    until: last.at,
+  } as const;
+  return [{ moment: most[0], readings: [repeats], weight: Weight.subject }];
+}
+
 /** For a server that still looks for a leader: what the others have heard of it, and why no answer has come. */
 function answersToVote(run: Recording, server: Party, until: Moment): readonly Step[] {
   const round = run.last(server, until, ['roundStarted', 'elected']);
   if (round === undefined || is(round, 'elected')) return [];
   const isFrom = (sender: Party) => (one: Moment) => is(one, 'delivered') && one.event.from === sender;
   return run.servers.flatMap((peer) => {
-    const since = run.between(peer, round, until).filter((one) => run.isServing(peer, one));
+    const serving = run.last(peer, until, ['serving']);
+    if (peer === server || serving === undefined || !run.isServing(peer, until)) return [];
+    // A packet of the last tick may still get its answer.
+    const since = run
+      .between(peer, serving.index > round.index ? serving : round, until)
+      .filter(({ at }) => until.at - at >= fromMs(run.znodes.plan.ensemble.tickTime));
     const [vote] = packetsIn(since, 'notification').filter(isFrom(server));
     const answer = packetsIn(run.between(server, vote ?? round, until), 'notification').find(isFrom(peer));
-    if (peer === server || answer !== undefined) return [];
-    if (vote !== undefined)
-      return withMore(offered(run, { key: [vote] }), `, and no answer ever reached ${run.nameOf(server)}`);
+    if (answer !== undefined) return [];
+    if (vote !== undefined) return keyStep(vote, [{ of: 'noVote', server, until: until.at }]);
     const [call] = packetsIn(since, 'initialMessage').filter(isFrom(server));
-    return offered(run, { change: [call, call && run.next(peer, call, ['connectFailed'])] });
+    return offered({ change: [call, call && run.next(peer, call, ['connectFailed'])] });
   });
 }

@@ -1,8 +1,8 @@
-/** A step is one sentence of a story. Other modules offer steps, and this one chooses those that the story keeps. */
+/** A step is one event of a story. Other modules offer steps, and this one ranks them by how much they matter. */
 import { joinNeighbours } from '../../kernel/join-neighbours.ts';
-import type { RuleId } from './rules.ts';
 import type { Moment, Recording } from '../recording.ts';
-import { whatHappened } from './sentences.ts';
+import { type Observed, type Reading, sentencesOf } from './readings.ts';
+import type { RuleId } from './rules.ts';
 
 /** How much a story needs a step. */
 export const Weight = {
@@ -17,10 +17,7 @@ export const Weight = {
 } as const;
 export type Weight = (typeof Weight)[keyof typeof Weight];
 
-export interface Step {
-  readonly moment: Moment;
-  /** What the party of the moment did. */
-  readonly did: string;
+export interface Step extends Observed {
   readonly weight: Weight;
   /** The rule of Zab that the step violates, or true if the finding of a checker names the rule. */
   readonly violates?: RuleId | true | undefined;
@@ -28,40 +25,37 @@ export interface Step {
   readonly also?: readonly Moment[];
 }
 
-/** The steps for these events, with their usual sentences. Undefined entries are skipped. */
-export function offered(
-  run: Recording,
-  byWeight: { readonly [Name in keyof typeof Weight]?: readonly (Moment | undefined)[] },
-): readonly Step[] {
-  return (['key', 'change', 'context'] as const).flatMap((name) =>
-    (byWeight[name] ?? []).flatMap((moment) => {
-      const did = moment && whatHappened(run, moment);
-      return moment === undefined || did === undefined ? [] : { moment, did, weight: Weight[name] };
-    }),
+/** The steps for these events. Undefined entries are skipped. */
+export const offered = (byWeight: {
+  readonly [Name in keyof typeof Weight]?: readonly (Moment | undefined)[];
+}): readonly Step[] =>
+  (['subject', 'key', 'change', 'context'] as const).flatMap((name) =>
+    (byWeight[name] ?? []).flatMap((moment) => (moment ? { moment, weight: Weight[name] } : [])),
   );
-}
 
-/** The same steps with more words at the end of their sentences, and with the rule that they violate, if any. */
-export const withMore = (
-  steps: readonly Step[],
-  more: string,
-  violates?: Step['violates'],
-): readonly Step[] => steps.map((step) => ({ ...step, did: step.did + more, violates }));
+/** A step that the story needs, with its readings and the rule that it violates, if any. */
+export const keyStep = (moment: Moment, readings: readonly Reading[], violates?: Step['violates']): Step => ({
+  moment,
+  weight: Weight.key,
+  readings,
+  violates,
+});
 
 /** A step of this weight is kept only while fewer than this many steps of the same or a greater weight are kept. */
 const ROOM: Readonly<Record<Weight, number>> = { 1: 6, 2: 9, 3: 11, 4: Infinity };
 
 /**
- * Chooses the most needed steps, and returns them in the order of the trace. If several offers describe one event, the
- * first one gives the words, so the most specific offer must come first.
+ * The steps that a story may show, the most needed first. If several offers have one event, the first one gives the
+ * readings, so the most specific offer must come first.
  */
-export function chosen(offers: readonly Step[]): readonly Step[] {
+export function ranked(run: Recording, offers: readonly Step[]): readonly Step[] {
   const byMoment = new Map<Moment, Step>();
   for (const step of offers) {
     const first = byMoment.get(step.moment) ?? step;
     byMoment.set(step.moment, step.weight > first.weight ? { ...first, weight: step.weight } : first);
   }
-  const steps = together(withoutRepetitions([...byMoment.values()].sort(byIndex)));
+  const texts = new Map([...byMoment].map(([moment, step]) => [moment, sentencesOf(run, step).join()]));
+  const steps = together(withoutRepetitions([...byMoment.values()].sort(byIndex), texts), texts);
   const firstViolation = steps.find(({ violates }) => violates !== undefined);
   const worth = (step: Step): Weight => (step === firstViolation ? Weight.subject : step.weight);
   // At equal weight, steps near the first violation win, as they explain it, and steps near the end, as they show harm.
@@ -72,21 +66,33 @@ export function chosen(offers: readonly Step[]): readonly Step[] {
   const distance = (step: Step): number => distances.get(step) ?? 0;
   return steps
     .toSorted((a, b) => worth(b) - worth(a) || distance(a) - distance(b))
-    .filter((step, place) => place < ROOM[worth(step)])
-    .sort(byIndex);
+    .filter((step, place) => place < ROOM[worth(step)]);
 }
 
-const byIndex = (a: Step, b: Step): number => a.moment.index - b.moment.index;
+export const byIndex = (a: Pick<Step, 'moment'>, b: Pick<Step, 'moment'>): number =>
+  a.moment.index - b.moment.index;
+
+type Texts = ReadonlyMap<Moment, string>;
 
 /** Keeps only the first and the last of the steps in which one party does the same thing. */
-function withoutRepetitions(steps: readonly Step[]): readonly Step[] {
-  const keyOf = ({ moment, did }: Step): string => `${moment.party} ${did}`;
+function withoutRepetitions(steps: readonly Step[], texts: Texts): readonly Step[] {
+  const keyOf = ({ moment }: Step): string => `${moment.party} ${texts.get(moment)}`;
   const firsts = new Map(steps.toReversed().map((step) => [keyOf(step), step]));
   const lasts = new Map(steps.map((step) => [keyOf(step), step]));
   return steps.filter((step) => step === firsts.get(keyOf(step)) || step === lasts.get(keyOf(step)));
 }
 
-/** Several servers can share a step for these events, because the sentences have no "its". */
+/** Merges consecutive steps in which different parties do the same into one, at the time of the last. */
+const together = (steps: readonly Step[], texts: Texts): readonly Step[] =>
+  joinNeighbours(steps, (before, step): Step | undefined => {
+    const also = [...(before.also ?? []), before.moment];
+    const isAlike = texts.get(before.moment) === texts.get(step.moment) && before.violates === step.violates;
+    if (!isAlike || !SHARED.has(step.moment.event.type)) return undefined;
+    if (also.some(({ party }) => party === step.moment.party)) return undefined;
+    return { ...step, also, weight: before.weight > step.weight ? before.weight : step.weight };
+  });
+
+/** The events that several servers often have in a row. */
 const SHARED: ReadonlySet<string> = new Set([
   'crashed',
   'elected',
@@ -97,13 +103,3 @@ const SHARED: ReadonlySet<string> = new Set([
   'connectFailed',
   'voteChanged',
 ]);
-
-/** Merges consecutive steps in which different servers do the same into one, at the time of the last. */
-const together = (steps: readonly Step[]): readonly Step[] =>
-  joinNeighbours(steps, (before, step): Step | undefined => {
-    const also = [...(before.also ?? []), before.moment];
-    const isAlike =
-      before.did === step.did && before.violates === step.violates && SHARED.has(step.moment.event.type);
-    if (!isAlike || also.some(({ party }) => party === step.moment.party)) return undefined;
-    return { ...step, also, weight: before.weight > step.weight ? before.weight : step.weight };
-  });

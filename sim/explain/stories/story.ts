@@ -22,6 +22,7 @@ import { failureShape } from '../../judge/harm/failure-shape.ts';
 import { toMs } from '../../kernel/time.ts';
 import { valuesOf } from '../../model/plan/plan-settings.ts';
 import type { Chain, ChainLink } from '../../model/trace/chain.ts';
+import { operationOf } from '../../model/trace/event-words.ts';
 import type { RunHistory } from '../history.ts';
 import { type Breach, breachOf, type Broken } from './breach.ts';
 import type { Copies, DiskReader } from './copies.ts';
@@ -29,12 +30,11 @@ import { isReconfig } from './members.ts';
 import { is, type Moment, type Recording } from '../recording.ts';
 import { RULES } from './rules.ts';
 import { type Row, rowsOf } from './rows.ts';
-import { chosen, type Step } from './steps.ts';
+import { byIndex, ranked, type Step, Weight } from './steps.ts';
 import { besideTxn, stepsOf } from './subjects.ts';
 import { txnSteps } from './txn.ts';
 import { TxnLife } from './txn-life.ts';
 import { stepsConcerned, txnSubjectOf } from './which-txn.ts';
-import { operationOf } from './words.ts';
 
 export interface Sources {
   readonly history: RunHistory;
@@ -53,15 +53,19 @@ export function storyOf(sources: Sources, own: Broken, broken: readonly Broken[]
   const breaches = [...new Set([origin, harm])];
   const others = breaches.flatMap((breach) => (isOnlyOfTxn(run, breach) ? [] : stepsOf(run, disks, breach)));
   const ofTxn = followTxn(sources, breaches, others);
-  const rows = rowsOf(history, chosen([...(ofTxn?.steps ?? []), ...others]), breaches);
+  const steps = ranked(run, [...(ofTxn?.steps ?? []), ...others]);
+  const rows = rowsOf(history, steps.toSorted(byIndex), breaches);
   const first = rows.find(({ violates }) => violates !== undefined);
   // With forceSync=no, the trace of a real server does not tell when its log reaches the disk.
   const knowsCopies = disks !== undefined || !valuesOf(history.plan, 'forceSync').has(false);
   const linkOf = (row: Row): ChainLink => {
     const copies = knowsCopies ? ofTxn?.copies.get(row.moment)?.keys() : undefined;
+    const rank = steps.findIndex(({ moment, weight }) => moment === row.moment && weight < Weight.subject);
     return {
       ...row.link,
+      ...(rank >= 0 && row.link.promise === undefined && { rank }),
       ...(copies && { copies: [...copies].sort((a, b) => a - b).map(run.nameOf) }),
+      ...(typeof row.violates === 'string' && { violates: row.violates }),
       ...(row === first && { isViolation: true }),
     };
   };
@@ -146,7 +150,10 @@ function followTxn(
   const steps = stepsConcerned(txnSteps(life, copies), life, subject);
   const isClear = steps.some(({ violates }) => violates !== undefined);
   return {
-    txn: { zxid: formatZxid(life.txn.zxid), text: operationOf(run, life.txn) },
+    txn: {
+      zxid: formatZxid(life.txn.zxid),
+      text: operationOf({ ...run.lookupsAt(harm.moment), nameOf: run.nameOf }, life.txn),
+    },
     steps: [
       ...steps,
       ...besides.filter(({ moment, violates }) => !isClear || violates !== undefined || isReconfig(moment)),

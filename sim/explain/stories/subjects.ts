@@ -8,8 +8,14 @@ import { stepsWithFiles } from './files.ts';
 import { memberSteps } from './members.ts';
 import { unproposedCommitSteps, unreportedSessionSteps, worseVoteSteps } from './misses.ts';
 import { is, type Recording, type Moment } from '../recording.ts';
-import { absenceSteps, epochSteps, fileSteps, packetSteps, roleSteps } from './server.ts';
-import { failedTxnAt } from './sentences.ts';
+import {
+  absenceSteps,
+  epochSteps,
+  fileSteps,
+  packetSteps,
+  repeatedChoiceSteps,
+  roleSteps,
+} from './server.ts';
 import { offered, type Step, Weight } from './steps.ts';
 
 const LAST_PROPOSALS = 4;
@@ -26,25 +32,20 @@ export function stepsOf(run: Recording, disks: DiskReader | undefined, breach: B
     servers.flatMap((server) => types.map((type) => run.last(server, moment, [type])));
   if (promise === 'one-leader-per-epoch')
     return [
-      ...stepsWithFiles(run, disks, Weight.context, lastOfEach('logTruncated')),
+      ...stepsWithFiles(disks, Weight.context, lastOfEach('logTruncated')),
       ...each((server) => epochSteps(run, server, moment, scope.epochs ?? [])),
       ...memberSteps(run, moment),
     ];
   if (promise === 'crash-recovery' && breach.servers.length > 0)
     return [
-      ...stepsWithFiles(
-        run,
-        disks,
-        Weight.key,
-        lastOfEach('purged', 'logsDeleted', 'logTruncated', 'crashed'),
-      ),
+      ...stepsWithFiles(disks, Weight.key, lastOfEach('purged', 'logsDeleted', 'logTruncated', 'crashed')),
       ...each((server) => fileSteps(run, server, moment)),
     ];
   // The violation names no znode or session, so the story shows the last txns, which may explain the wrong state.
   if (breach.isOfState && breach.paths.length + sessions.length === 0)
     return [
       ...memberSteps(run, moment),
-      ...offered(run, { change: run.proposalsUpTo(moment).slice(-LAST_PROPOSALS) }),
+      ...offered({ change: run.proposalsUpTo(moment).slice(-LAST_PROPOSALS) }),
       ...each((server) => roleSteps(run, server, moment)),
     ];
   if (clients.length + sessions.length + breach.paths.length > 0 || breach.servers.length === 0) {
@@ -58,12 +59,17 @@ export function stepsOf(run: Recording, disks: DiskReader | undefined, breach: B
     return [...unreported, ...clientSteps(run, breach), ...roles];
   }
   const failed = failedTxnAt(run, moment);
-  if (failed !== undefined)
-    return offered(run, { key: [run.proposalOf(failed.event.txn.zxid, moment), failed] });
+  if (failed !== undefined) return offered({ key: [run.proposalOf(failed.event.txn.zxid, moment), failed] });
   const unproposed = is(moment, 'protocolError', 'exited')
     ? unproposedCommitSteps(run, moment.party, moment)
     : [];
   return [...unproposed, ...packetsBefore(run, breach), ...each((server) => roleSteps(run, server, moment))];
+}
+
+/** The txn whose application has thrown, if this event is a `protocolError` directly after an `applied`. */
+function failedTxnAt(run: Recording, moment: Moment): Moment<'applied'> | undefined {
+  const applied = is(moment, 'protocolError') ? run.last(moment.party, moment, ['applied']) : undefined;
+  return applied?.index === moment.index - 1 ? applied : undefined;
 }
 
 /** The last packets of the server at fault: the first one that a step rule names, or else that of the event. */
@@ -86,9 +92,10 @@ function standstillSteps(run: Recording, { servers, moment }: Breach): readonly 
   );
   const absent = servers.filter((server) => !run.isServing(server, moment));
   return [
-    ...offered(run, { key: [leader, open], change: acks }),
+    ...offered({ key: [leader, open], change: acks }),
     ...memberSteps(run, moment),
     ...absent.flatMap((server) => worseVoteSteps(run, server, moment)).slice(0, 1),
+    ...absent.flatMap((server) => repeatedChoiceSteps(run, server, moment)).slice(0, 1),
     ...absent.flatMap((server) => absenceSteps(run, server, moment)),
   ];
 }
@@ -101,5 +108,5 @@ export function besideTxn(run: Recording, { moment, violation, scope }: Breach):
   if (violation.isOfStep === true || !isServer(moment.party) || scope.until === Infinity) return [];
   const packets = packetSteps(run, moment.party, moment, []).slice(-2).map(asContext);
   const last = is(moment, 'applied') ? [run.proposalOf(moment.event.txn.zxid, moment), moment] : [];
-  return [...memberSteps(run, moment), ...offered(run, { change: last }), ...packets];
+  return [...memberSteps(run, moment), ...offered({ change: last }), ...packets];
 }

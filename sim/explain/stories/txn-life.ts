@@ -4,6 +4,7 @@ import { isServer, type Party } from '../../model/trace/party.ts';
 import type { TraceEventType } from '../../model/trace/trace-events.ts';
 import { type Copies, copiesAt, type DiskReader, isReceipt } from './copies.ts';
 import { is, type Moment, type Recording } from '../recording.ts';
+import type { Sent } from './readings.ts';
 import { finderOf, isSame, type Presence, type Tree } from '../trees-of-servers.ts';
 
 /** The turning points: rare events that may create or remove a copy of the txn, or depend on who has one. */
@@ -29,9 +30,6 @@ const TURNS: ReadonlySet<TraceEventType> = new Set([
   'snapshotInstalled',
   'snapshotWritten',
 ]);
-
-/** What a learner has got of the txn in one synchronization. `unfinished`: the sync ended too early to tell. */
-type Sent = 'with commit' | 'without commit' | 'nothing' | 'unfinished';
 
 export class TxnLife {
   readonly run: Recording;

@@ -1,20 +1,24 @@
-/** Tracks what each server has of a story's txn as the events pass, and has helpers that make the steps. */
+/** Tracks what each server has of a story's txn as the events pass, and makes the readings of that. */
 import type { Zxid } from '../../../protocol/zxid.ts';
 import type { Party } from '../../model/trace/party.ts';
 import type { RuleId } from './rules.ts';
 import { type Copies, isReceipt } from './copies.ts';
 import { is, type Moment, type Recording } from '../recording.ts';
-import { whatHappened } from './sentences.ts';
+import type { Place, Reading } from './readings.ts';
 import { type Step, Weight } from './steps.ts';
 import type { TxnLife } from './txn-life.ts';
 
 /** A step without its moment. Undefined if the event has nothing to do with the txn. */
 export type Told = Omit<Step, 'moment'> | undefined;
 
-export const key = (did: string): Told => ({ did, weight: Weight.key });
-export const change = (did: string): Told => ({ did, weight: Weight.change });
-export const context = (did: string): Told => ({ did, weight: Weight.context });
-export const violation = (violates: RuleId, did: string): Told => ({ did, weight: Weight.key, violates });
+export const key = (...readings: Reading[]): Told => ({ readings, weight: Weight.key });
+export const change = (...readings: Reading[]): Told => ({ readings, weight: Weight.change });
+export const context = (...readings: Reading[]): Told => ({ readings, weight: Weight.context });
+export const violation = (violates: RuleId, ...readings: Reading[]): Told => ({
+  readings,
+  weight: Weight.key,
+  violates,
+});
 
 /** The events that report a change of a server's disk. */
 const DISK_EVENTS = [
@@ -85,22 +89,28 @@ export class TxnState {
     if (event.packet.type === 'ACK' && event.packet.zxid === this.zxid) this.acknowledged.add(event.from);
   }
 
-  /** The sentence of the event, without a word about the txn. */
-  usual(moment: Moment): string {
-    return whatHappened(this.run, moment);
+  /** Where the server has the txn. */
+  copy(server: Party): Reading {
+    return { of: 'copy', zxid: this.zxid, server, place: this.#placeAt(server) };
   }
 
-  /** A clause for a server that has no copy, such as `no longer had the txn on its disk`. */
-  lack(server: Party): string {
-    if (this.inMemory.has(server)) return 'had the txn only in memory';
-    return `${this.formerHolders.has(server) ? 'no longer had' : 'did not have'} the txn on its disk`;
+  #placeAt(server: Party): Place {
+    const lack = this.formerHolders.has(server) ? 'gone' : 'nowhere';
+    return this.copies.get(server) ?? (this.inMemory.has(server) ? 'memory' : lack);
   }
 
-  /** What a server has learned of the txn in its present role: `It had got the txn, but no COMMIT for it`. */
-  knowledge(server: Party): string {
-    const packets = this.#packets.get(server) ?? new Set();
-    if (packets.has('PROPOSAL'))
-      return `It had got the txn${packets.has('COMMIT') ? ' and its commit' : ', but no COMMIT for it'}`;
-    return packets.has('COMMIT') ? 'It had got only the COMMIT' : 'Its leader had not sent it the txn';
+  /** Whether the tree of a server has the txn. */
+  tree(moment: Moment, server = moment.party): Reading {
+    return { of: 'tree', zxid: this.zxid, server, has: this.life.inTree(server, moment) };
+  }
+
+  commit(moment: Pick<Moment, 'index'>): Reading {
+    return { of: 'commit', zxid: this.zxid, isCommitted: this.life.isCommitted(moment) };
+  }
+
+  /** What the server has received of the txn in its present role. */
+  packets(server: Party): Reading {
+    const has = (packet: 'PROPOSAL' | 'COMMIT'): boolean => this.#packets.get(server)?.has(packet) === true;
+    return { of: 'packets', zxid: this.zxid, proposal: has('PROPOSAL'), commit: has('COMMIT') };
   }
 }

@@ -64,7 +64,11 @@ export interface ChainLink {
   readonly tested?: 'needed' | 'oneOf' | 'prolongs';
   /** The servers that have the chain's `txn` on their disks after this link, in the log or in a snapshot. */
   readonly copies?: readonly string[];
-  /** In the chain of a broken promise, marks the first link that violates a rule. */
+  /** In a story, a step that a short report may leave out. It drops the steps with the highest ranks first. */
+  readonly rank?: number;
+  /** In the chain of a broken promise, the id of the rule that this step violates. */
+  readonly violates?: string;
+  /** Marks the first link that violates a rule. If a known defect is to blame, the run without it lacks this step. */
   readonly isViolation?: true;
   /** Present if the link is a finding of this promise's checker. `proof` is then the last event before it. */
   readonly promise?: string;

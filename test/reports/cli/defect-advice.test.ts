@@ -52,9 +52,14 @@ const scenarioOf = (issue: string): string =>
 
 const oneLine = (text: string): string => text.replace(/\s+/g, ' ');
 
-/** The first `Next` of a report, without its commands. */
-const nextIn = (report: string): string | undefined =>
-  / Next (.*?) (?:To test without|npx|Also|Seen) /.exec(oneLine(report))?.[1];
+/** The first `Tried` of a report without its twin, or else the first `Next` without its commands. */
+function nextIn(report: string): string | undefined {
+  const tried = / Tried (.*?) Next /.exec(oneLine(report))?.[1];
+  return (
+    tried?.replace(/^With\w* .*? this seed keeps .*?\.(?: |$)/, '') ??
+    / Next (.*?\.) /.exec(oneLine(report))?.[1]
+  );
+}
 
 async function output(words: string, text = ''): Promise<string> {
   return (await zabsim(words, { disk: { 'a.yaml': text } })).stdout;
@@ -63,12 +68,13 @@ async function output(words: string, text = ''): Promise<string> {
 const nextOf = async (words: string, text?: string): Promise<string | undefined> =>
   nextIn(await output(words, text));
 
-const kept = (promise: string): string => `There the run keeps ${promise}, with this seed and 4 others.`;
+const kept = (release: string, promise: string): string =>
+  `With --release ${release}, this seed and 4 others keep ${promise}.`;
 
 describe('the advice to upgrade', () => {
   it('says what was seen on the new release, and has no steps for an upgrade that the run does not make', async () => {
     const report = await output('run a.yaml --seed 813/39', THREE_CRASHES);
-    expect(nextIn(report)).toBe(`Upgrade to 3.5.10. ${kept('committed-logs-agree')}`);
+    expect(nextIn(report)).toBe(kept('3.5.10', 'committed-logs-agree'));
     expect(oneLine(report)).toContain('ZOOKEEPER-3056 (only in 3.4.6–3.4.14)');
   });
 
@@ -76,34 +82,36 @@ describe('the advice to upgrade', () => {
     const words = 'run a.yaml --seed 1 --release';
     const text = scenarioOf('ZOOKEEPER-4269');
     expect(await nextOf(`${words} 3.4.3`, text)).toBe(
-      `Upgrade to 3.4.14. ${kept('crash-recovery')} On 3.4.4, crash-recovery is still broken.`,
+      `${kept('3.4.14', 'crash-recovery')} On 3.4.4, seed 1 breaks crash-recovery.`,
     );
-    expect(await output(`${words} 3.4.4`, text)).toContain('crash-recovery is broken');
-    expect(await output(`${words} 3.4.14`, text)).not.toContain('is broken');
+    expect(await output(`${words} 3.4.4`, text)).toContain('crash-recovery was broken');
+    expect(await output(`${words} 3.4.14`, text)).not.toContain('crash-recovery was broken');
   });
 
   it('passes over a release that breaks another promise instead', async () => {
     expect(await nextOf('run a.yaml --seed 1 --release 3.5.5', scenarioOf('ZOOKEEPER-3320'))).toBe(
-      `Upgrade to 3.5.10. ${kept('liveness')} On 3.5.6, servers-equal is broken.`,
+      `${kept('3.5.10', 'liveness')} On 3.5.6, seed 1 breaks servers-equal.`,
     );
   });
 
   it('is not given if the failure remains on the newest release', async () => {
     expect(await nextOf('run a.yaml --seed 1 --release ZOOKEEPER-335', scenarioOf('ZABSIM-17'))).toBe(
-      'No upgrade was seen to help. On 3.9.7, one-leader-per-epoch is still broken.',
+      'On 3.9.7, seed 1 breaks one-leader-per-epoch.',
     );
   });
 
   it('is not given if the newest release has the defect', async () => {
-    expect(await nextOf('run a.yaml --seed 1 --release 3.6.3', scenarioOf('ZOOKEEPER-1653'))).toMatch(
-      /^Once it has struck.* No upgrade helps: 3.10.0 still has ZOOKEEPER-1653.$/,
+    const report = await output('run a.yaml --seed 1 --release 3.6.3', scenarioOf('ZOOKEEPER-1653'));
+    expect(nextIn(report)).toBe('');
+    expect(oneLine(report)).toMatch(
+      /ZOOKEEPER-1653 \((?:not fixed in the newest release|.*back in 3\.10\.0)\)/,
     );
   });
 
   it('is not given if the upgrade itself has failed', async () => {
     const words = 'run a.yaml --seed 1 --release 3.4.13 --json';
     const { promises } = JSON.parse(await output(words, scenarioOf('ZOOKEEPER-3056'))) as RunResult;
-    expect(promises.find(({ name }) => name === 'crash-recovery')?.brokenBy).toEqual({
+    expect(promises.find(({ name }) => name === 'crash-recovery')?.brokenBy).toMatchObject({
       defects: ['ZOOKEEPER-3056'],
       upgrades: [],
       workarounds: ['ZOOKEEPER-3056'],
@@ -113,12 +121,14 @@ describe('the advice to upgrade', () => {
   it('is tried on servers that have releases of their own', async () => {
     const servers = ['zk1', 'zk2', 'zk3'].map((name) => `{ name: ${name}, release: 3.5.6 }`).join(', ');
     const text = scenarioOf('ZOOKEEPER-4269').replace('[zk1, zk2, zk3]', `[${servers}]`);
-    expect(await nextOf('run a.yaml --seed 1', text)).toBe(`Upgrade to 3.5.10. ${kept('crash-recovery')}`);
+    expect(await nextOf('run a.yaml --seed 1', text)).toBe(
+      'With 3.5.10 in place of each affected release, this seed and 4 others keep crash-recovery.',
+    );
   });
 
-  it('is about the clients if their library has the defect', async () => {
+  it('has no flag if only the library of a client has the defect', async () => {
     expect(await nextOf('run a.yaml --seed 1', OLD_CLIENT)).toBe(
-      `Upgrade to 3.5.5 in the clients. ${kept('requests-answered')}`,
+      'With 3.5.5 in place of each affected release, this seed and 4 others keep requests-answered.',
     );
   });
 
@@ -129,13 +139,16 @@ describe('the advice to upgrade', () => {
     const tried = lines
       .flatMap((line) => (JSON.parse(line) as RunResult).promises)
       .flatMap(({ brokenBy }) => (brokenBy ? [brokenBy.upgrades] : []));
-    expect([tried[0], tried.at(-1)]).toEqual([[{ release: '3.9.7', outcome: 'kept', seeds: 5 }], undefined]);
+    expect([tried[0], tried.at(-1)]).toEqual([
+      [{ release: '3.9.7', flag: '3.9.7', outcome: 'kept', seeds: 5 }],
+      undefined,
+    ]);
   });
 });
 
 describe('the advice of a campaign', () => {
   const FUZZ = `fuzz --seed ${TUNED.singleRun} --only 116 --release 3.4.13`;
-  const ADVICE = `Upgrade to 3.9.3. ${kept('crash-recovery')}`;
+  const ADVICE = kept('3.9.3', 'crash-recovery');
 
   it('is the same in its report, in JUnit, in a replay and after a merge', async () => {
     const { stdout, files } = await zabsim(`${FUZZ} --junit a.xml`);
@@ -154,9 +167,9 @@ describe('the advice of a campaign', () => {
 
   it('only states the repair for a report of an earlier Zabsim', async () => {
     const disk = { 'a.json': readFileSync('test/testdata/version-1/457be05/report.json', 'utf8') };
-    expect(nextIn((await zabsim('merge a.json', { disk })).stdout)).toMatch(
-      /^3.9.3 repairs ZOOKEEPER-3911 and ZOOKEEPER-4712; this failure was not run on it\./,
-    );
+    const report = oneLine((await zabsim('merge a.json', { disk })).stdout);
+    expect(report).toMatch(/broken by ZOOKEEPER-3911 \(fixed in /);
+    expect(report).not.toContain(' Tried ');
   });
 });
 
@@ -168,6 +181,6 @@ describe('a failure with forceSync=no', () => {
   ])('is put down to that setting by `%s`', async (words) => {
     const report = await output(words, NO_FSYNC);
     expect(nextIn(report)).toBe('Remove forceSync=no from the settings of all servers.');
-    expect(oneLine(report)).not.toMatch(/report this as a defect|Upgrade to/);
+    expect(oneLine(report)).not.toMatch(/report this as a defect|With --release/);
   });
 });

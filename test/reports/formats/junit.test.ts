@@ -71,9 +71,7 @@ describe('the JUnit report', () => {
       '✘ watches is broken.',
       expect.stringMatching(/^ {2}Why +watches was broken by ZOOKEEPER-1419 /),
 
-      '  Next   3.4.4 repairs ZOOKEEPER-1419; this failure was not run on it.',
-      "         To test without it, give `release: '3.4.13,-ZOOKEEPER-1419'`.",
-      '         npx zabsim history ZOOKEEPER-1419',
+      '  Next   npx zabsim history ZOOKEEPER-1419',
       '  Seen   watches is broken: gone',
       expect.stringContaining('at 5.0 s, slave02 crashed'),
       'npx zabsim view first --seed 1 --release 3.4.13',

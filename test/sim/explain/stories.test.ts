@@ -32,7 +32,7 @@ describe('the marked step of a story', () => {
     ['ZABSIM-1', 'zk3', 'committed', 'commitNeedsCopies'],
     ['ZABSIM-3', 'zk1', 'applied', 'noGaps'],
     ['ZABSIM-10', 'zk1', 'voteChanged', 'reportsItsDisk'],
-    ['ZABSIM-14', 'zk5', 'reconfigured', 'membersNeedCommit'],
+    ['ZABSIM-14', 'zk4', 'reconfigured', 'membersNeedCommit'],
     ['ZABSIM-24', 'zk1', 'purged', 'purgeKeepsSnapshot'],
     ['ZOOKEEPER-1419', 'zk1', 'voteChanged', 'votesImprove'],
     ['ZABSIM-33', 'zk1', 'logTruncated', 'syncMakesEqual'],
@@ -56,7 +56,7 @@ describe('the marked step of a story', () => {
 
 it('a story shows the request of which a learner has not told its leader', () => {
   expect(textOf(storyOfPlanted('learner reports no sessions'))).toMatch(
-    /got .* from \w+, but none of its later answers to the pings of zk\d named that session/,
+    /got .* from \w+\. From then until [\d.]+ s, no ping reply with this session reached zk\d/,
   );
 });
 
@@ -84,7 +84,6 @@ describe('the story of a txn', () => {
       ['zk3', 'logFlushed', ['zk3']],
       ['zk3', 'committed', ['zk3']],
       ['alice', 'answered', ['zk3']],
-      ['zk3', 'crashed', ['zk3']],
       ['zk2', 'established', ['zk3']],
     ]);
   });
@@ -128,7 +127,9 @@ duration: 18s
 `);
     const story = chainIn(runSimulation(plan, '1'), 'committed-logs-agree');
     expect(story.txn?.zxid).toBe('0x100000003');
-    expect(textOf(story)).toContain('zk1 reported a flush up to 0x100000004, although this txn was not');
+    expect(textOf(story)).toContain(
+      'zk1 flushed its log up to 0x100000004. It had 0x100000003 only in memory.',
+    );
   });
 
   it('tells a wipe and each crash once', () => {
@@ -154,8 +155,8 @@ duration: 9s
   });
 
   it('tells the zxid of a TRUNC from the one at which the learner has cut its log', () => {
-    expect(violationOf(storyOfDefect('ZABSIM-33')).text).toMatch(
-      /TRUNC to 0x100000002 .* behind 0x100000003/,
+    expect(textOf(storyOfDefect('ZABSIM-33'))).toMatch(
+      /zk1 got TRUNC 0x100000002 .*\nzk1 cut its log back to 0x100000003\. It had 0x100000003 in its log/,
     );
   });
 });
@@ -173,7 +174,7 @@ clients:
 duration: 4s
 `);
     expect(violationOf(chainIn(runSimulation(plan, '1'), 'atomicity')).text).toMatch(
-      /create \/jobs\/one.* not yet applied app's setACL \/jobs .* old ACL of \/jobs/,
+      /create \/jobs\/one.* zk1 hadn't applied app's setACL \/jobs /,
     );
   });
 
@@ -202,19 +203,19 @@ timeline:
 duration: 25s
 `);
     expect(textOf(chainIn(runSimulation(plan, '4'), 'requests-answered'))).toMatch(
-      /zk1 got a request for alice's session.*zk2 got a request for alice's session.*belongs to zk2.*belongs to zk1/s,
+      /zk1 got a request for alice's session.*zk2 got a request for alice's session.*session for zk2.*session for zk1/s,
     );
   });
 
   it("says that a silence was measured by the leader's clock", () => {
-    expect(textOf(storyOfDefect('ZOOKEEPER-1366'))).toMatch(/had not heard of .* by its own clock/);
+    expect(textOf(storyOfDefect('ZOOKEEPER-1366'))).toMatch(/hadn't heard from .* by its own clock/);
   });
 });
 
 describe('the story of a server', () => {
   it('has the purge, and what the disk held at the crash', () => {
     expect(textOf(storyOfDefect('ZABSIM-24'))).toMatch(
-      /zk1 purged 5 snapshots before .*\nzk1 lost power .* had no flushed snapshot and a log from/s,
+      /zk1 purged 5 snapshots before .*\nzk1 lost power\.\nzk1 crashed\. Its disk then had no flushed snapshot and a log with/s,
     );
   });
 
@@ -279,9 +280,7 @@ it('a request that overtakes setWatches is marked, and an auth packet is not', (
   for (const packet of packets)
     run.onEvent(micros(1), server, { type: 'delivered', from: client, packet } as TraceEvent);
   expect(overtakingSteps(run, client, run.moments)).toMatchObject([
-    {
-      did: expect.stringMatching(/delete \/a.*before its setWatches/) as string,
-      violates: 'watchesComeFirst',
-    },
+    { moment: { event: { packet: { body: { op: 'delete' } } } }, violates: 'watchesComeFirst' },
+    { moment: { event: { packet: { body: { op: 'setWatches' } } } } },
   ]);
 });

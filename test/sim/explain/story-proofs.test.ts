@@ -3,20 +3,25 @@ import { describe, expect, it } from 'vitest';
 import type { Txn } from '../../../protocol/database/txn.ts';
 import type { DurableState } from '../../../protocol/storage/durable-state.ts';
 import type { SnapshotNode } from '../../../protocol/storage/snapshot.ts';
+import { REPAIRED } from '../../../protocol/release/release.ts';
 import { formatZxid } from '../../../protocol/zxid.ts';
 import { defectNames } from '../../../scenarios/format/library.ts';
 import { drawnRun } from '../../../scenarios/fuzz/campaign/worker-jobs.ts';
 import { PROFILE } from '../../../scenarios/fuzz/generator/profiles.ts';
 import { DEFAULT_STRATEGY } from '../../../scenarios/fuzz/strategies.ts';
+import { withTwins } from '../../../scenarios/history/twin.ts';
+import { atOnce } from '../../../sim/kernel/sliced.ts';
 import { isPromise } from '../../../sim/judge/checkers/promise-names.ts';
 import { pathsIn } from '../../../sim/explain/code/scope.ts';
 import { toMs } from '../../../sim/kernel/time.ts';
 import { partyNames } from '../../../sim/model/plan/party-names.ts';
-import type { PlannedRun } from '../../../sim/model/plan/plan.ts';
+import type { RunResult } from '../../../sim/model/trace/result.ts';
+import type { PlannedRun, RunPlan } from '../../../sim/model/plan/plan.ts';
 import { simulated } from '../../../sim/world/process/simulated-server.ts';
 import { JudgedRun } from '../../../sim/run/judged-run.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import { type Chain, type ChainLink, isStory } from '../../../sim/model/trace/chain.ts';
+import { formatTraceEvent } from '../../../sim/model/trace/trace-format.ts';
 import type { TraceSink } from '../../../sim/model/trace/trace-events.ts';
 import { seedCount } from '../../support/nightly.ts';
 import { PLANTED } from '../../support/sim/planted/index.ts';
@@ -79,9 +84,9 @@ interface Told {
   readonly verdicts: readonly Verdict[];
 }
 
-function toldBy(name: string, run: PlannedRun): Told {
-  const broken = runSimulation(run.plan, run.seed)
-    .promises.filter((promise) => promise.rule !== undefined && isPromise(promise.name))
+function toldBy(name: string, run: PlannedRun, { promises } = runSimulation(run.plan, run.seed)): Told {
+  const broken = promises
+    .filter((promise) => promise.rule !== undefined && isPromise(promise.name))
     .map((promise) => ({ of: `${name} ${promise.name}`, chain: promise.chain }));
   const stories = broken.flatMap(({ of, chain }) =>
     chain !== undefined && isStory(chain) ? { of, chain } : [],
@@ -109,8 +114,55 @@ function toldBy(name: string, run: PlannedRun): Told {
   return { broken, verdicts };
 }
 
+const RESULTS = new Map<string, RunResult>();
+
+/** The run of a defect's scenario, which two tests share. */
+const resultOf = (issue: string): RunResult =>
+  RESULTS.getOrInsertComputed(issue, () => runSimulation(planWith(issue), '1'));
+
 const ofKnownDefects = (): readonly Told[] =>
-  defectNames().map((issue) => toldBy(issue, { plan: planWith(issue), seed: '1' }));
+  defectNames().map((issue) => toldBy(issue, { plan: planWith(issue), seed: '1' }, resultOf(issue)));
+
+/** The lines of the trace at this time, with their positions. */
+function linesAt(plan: RunPlan, atMs: number): ReadonlyMap<number, string> {
+  const lines = new Map<number, string>();
+  let index = 0;
+  const onEvent: TraceSink['onEvent'] = (at, party, event) => {
+    if (toMs(at) === atMs) lines.set(index, formatTraceEvent(at, party, event));
+    index++;
+  };
+  const run = new JudgedRun(plan, '1', { sinks: [{ onEvent }], checkers: false });
+  run.runWhile(() => toMs(run.cluster.queue.now) <= atMs);
+  return lines;
+}
+
+/** Whether the run without the defect has the event of the link at the same time, and at least as often by then. */
+function isInTwin(plan: RunPlan, { proof: { atMs, index } }: ChainLink): boolean {
+  const own = linesAt(plan, atMs);
+  const twin = linesAt({ ...plan, release: REPAIRED }, atMs);
+  const times = (lines: typeof own, until: number): number =>
+    [...lines].filter(([place, line]) => place <= until && line === own.get(index)).length;
+  return times(twin, Infinity) >= times(own, index);
+}
+
+it(
+  'no marked step in the scenario of a known defect occurs in the run without the defect',
+  { timeout: 300_000 },
+  () => {
+    const marks = defectNames().flatMap((issue) => {
+      const plan = planWith(issue);
+      const promises = resultOf(issue)
+        .promises.filter(({ name }) => name === plan.history?.breaks)
+        .map((promise) => ({ ...promise, brokenBy: { defects: [issue] } }));
+      const [{ chain, brokenBy } = {}] = atOnce(withTwins({ plan, seed: '1', promises }));
+      return [...(chain?.links ?? []), ...(brokenBy?.twin?.steps?.own ?? [])]
+        .filter(({ isViolation, promise }) => isViolation && promise === undefined)
+        .map((link) => ({ issue, text: link.text, isShared: isInTwin(plan, link) }));
+    });
+    expect(marks.filter(({ isShared }) => isShared)).toEqual([]);
+    expect(new Set(marks.map(({ issue }) => issue)).size).toBeGreaterThan(defectNames().length / 2);
+  },
+);
 
 /** Some planted defects count what they have done, so a second run with them takes another course. */
 const repeats = (name: string): boolean =>

@@ -4,13 +4,8 @@ import { drawnRun } from '../../../scenarios/fuzz/campaign/worker-jobs.ts';
 import { PROFILE } from '../../../scenarios/fuzz/generator/profiles.ts';
 import { DEFAULT_STRATEGY } from '../../../scenarios/fuzz/strategies.ts';
 import { is, type Moment, Recording } from '../../../sim/explain/recording.ts';
-import { overtakingSteps } from '../../../sim/explain/stories/client.ts';
-import { isReconfig, memberSteps } from '../../../sim/explain/stories/members.ts';
-import { stepsWithFiles } from '../../../sim/explain/stories/files.ts';
-import { unproposedCommitSteps, worseVoteSteps } from '../../../sim/explain/stories/misses.ts';
-import { type Step, Weight } from '../../../sim/explain/stories/steps.ts';
-import { txnSteps } from '../../../sim/explain/stories/txn.ts';
-import { TxnLife } from '../../../sim/explain/stories/txn-life.ts';
+import { sentencesOf } from '../../../sim/explain/stories/readings.ts';
+import { judgedSteps } from '../../../sim/explain/stories/violations.ts';
 import type { PlannedRun } from '../../../sim/model/plan/plan.ts';
 import { diskReaderOf } from '../../../sim/run/explanations.ts';
 import { JudgedRun } from '../../../sim/run/judged-run.ts';
@@ -29,33 +24,15 @@ function txnsAtRisk(run: Recording): readonly Moment<'proposed'>[] {
   return lasts.filter((_, index) => index % Math.ceil(lasts.length / TXNS_OF_RUN) === 0);
 }
 
-function stepsIn(planned: PlannedRun): readonly Step[] {
+/** Each judged step of the run: undefined if it keeps the rules, or else its text. */
+function verdictsIn(planned: PlannedRun): readonly (string | undefined)[] {
   const run = new Recording(planned.plan, true);
   new JudgedRun(planned.plan, planned.seed, { sinks: [run], details: run, checkers: false }).runToEnd();
-  const end = run.moments.at(-1);
-  if (end === undefined) return [];
-  const packets = run.moments.filter((one) => is(one, 'delivered'));
-  const resets = packets.filter(({ event: { packet } }) => 'body' in packet && 'dataWatches' in packet.body);
-  const roleEnds = run.moments.filter((one) => is(one, 'state', 'crashed', 'serving'));
-  const reconfigs = run.moments.filter(isReconfig);
-  return [
-    ...txnsAtRisk(run).flatMap((proposal) => {
-      const life = new TxnLife(run, proposal, end);
-      return txnSteps(life, life.copies(diskReaderOf(planned), []));
-    }),
-    ...[...reconfigs.slice(1).map((next) => ({ ...next, index: next.index - 1 })), end].flatMap((until) =>
-      memberSteps(run, until),
-    ),
-    ...run.servers.flatMap((server) => worseVoteSteps(run, server, end)),
-    ...roleEnds.flatMap((last) => unproposedCommitSteps(run, last.party, last)),
-    ...stepsWithFiles(
-      run,
-      diskReaderOf(planned),
-      Weight.key,
-      run.moments.filter((one) => is(one, 'purged')),
-    ),
-    ...resets.flatMap((reset) => overtakingSteps(run, reset.event.from, [reset])),
-  ];
+  return judgedSteps(run, diskReaderOf(planned), txnsAtRisk(run)).map(
+    (step) =>
+      step.violates &&
+      `${planned.seed} at ${step.moment.at}, ${step.violates}: ${step.moment.party} ${sentencesOf(run, step).join('. ')}`,
+  );
 }
 
 it('no rule of a story fires in a random run of the repaired model', { timeout: 600_000 }, () => {
@@ -65,18 +42,11 @@ it('no rule of a story fires in a random run of the repaired model', { timeout: 
     seed: 'story-rules',
   };
   const runs = Array.from({ length: RUNS }, (_, index) => drawnRun({ draws, index })).map((run) => {
-    const steps = stepsIn(run);
+    const steps = verdictsIn(run);
     // A setting such as forceSync=no gives a promise up, and the story of that loss rightly has a marked step.
     const givesUp = (): boolean => runSimulation(run.plan, run.seed).promises.some(({ kept }) => !kept);
-    return steps.some(({ violates }) => violates) && givesUp() ? [] : steps;
+    return steps.some(Boolean) && givesUp() ? [] : steps;
   });
-  const blamed = runs.flatMap((steps, index) =>
-    steps
-      .flatMap(({ violates, did, moment }) =>
-        violates ? `run ${index} at ${moment.at}, ${violates}: ${moment.party} ${did}` : [],
-      )
-      .slice(0, 1),
-  );
-  expect(blamed).toEqual([]);
+  expect(runs.flatMap((steps) => steps.find(Boolean) ?? [])).toEqual([]);
   expect(runs.flat().length).toBeGreaterThan(20 * RUNS);
 });

@@ -74,7 +74,7 @@ export function roundFindings(
   const [first = findings[0], ...others] = ranked([
     ...findings
       .filter(({ kind }) => kind !== 'held')
-      .map((finding) => withMissedCalls(withDefects(withStruckCalls(finding, run), round, run.plan), round))
+      .map((finding) => withMissedCalls(withDefects(withStruckCalls(finding, run), round), round))
       .map((finding) => withKnownJars(finding, round)),
     ...withheldTexts({ withheld }).map((text) => caution(text)),
     ...((round.agrees && !hasOtherAnswer(round)) || hasRefusals(round) ? [] : [disagreement(round)]),
@@ -85,17 +85,13 @@ export function roundFindings(
 
 const MAX_PATHS = 3;
 
-function withDefects(
-  finding: Finding,
-  { observed, signs, suspects, simulatedRelease }: Round,
-  plan: RunPlan,
-): Finding {
+function withDefects(finding: Finding, { observed, signs, suspects, simulatedRelease }: Round): Finding {
   if (!breaks(observed, finding.subject)) return finding;
   const subjects = subjectsOf(finding);
   const defects = [
     ...new Set(signs.flatMap(({ promise, defect }) => (subjects.includes(promise) ? defect : []))),
   ];
-  const known = defectReasons(defects.length > 0 ? defects : suspects, simulatedRelease, plan);
+  const known = defectReasons(defects.length > 0 ? defects : suspects, simulatedRelease);
   const isGivenUp = observed.result.promises.some(
     ({ name, givenUpBy }) => name === finding.subject && givenUpBy,
   );
@@ -103,7 +99,7 @@ function withDefects(
   const lost = `The ${paths.length === 1 ? `write to ${paths.join()} was` : `writes to ${cutList(paths, MAX_PATHS)} were`} lost.`;
   return {
     ...finding,
-    ...(known.commands.length > 0 && !isGivenUp && known),
+    ...(known.commands.length > 0 && !isGivenUp && { ...known, next: [] }),
     why: [
       ...deadlockTexts(observed.result),
       ...(defects.length > 0 ? known.why : suspectsText(suspects)),

@@ -33,7 +33,7 @@ describe('a campaign that meets a known defect of Curator', () => {
   it('fails, and names the defect and the way around it once', async () => {
     const { status, report } = await fuzz(SCENARIO, '--bail');
     expect(report).toContain(`the known defect curator/counted-twice. ${title}`);
-    expect(report).toContain(`Next ${workaround}`);
+    expect(report).toContain('Next For a workaround, see `zabsim history curator/counted-twice`.');
     expect(report).toContain('.allowKnown("curator/counted-twice") to a Java test');
     expect([status, report.split(title).length - 1]).toEqual([1, 1]);
   });

@@ -19,7 +19,7 @@ beforeEach(() => {
 
 it('real servers lose an acknowledged write, and tell how', () => {
   expect(outputOf(commandsWith('zabsim run ZABSIM-1 --real'), newFolder())).toMatch(
-    /^✘ Data lost\..* in the only round.* got TRUNC .* ▶ .* zk3 committed it.* The write to \/order was lost/ms,
+    /^✘ Data lost\..* in the only round.* cut its log .* ▶ .* zk3 committed 0x.* The write to \/order was lost/ms,
   );
 });
 

@@ -466,6 +466,6 @@ describe('the report of a run', () => {
     const { status, stdout } = await zabsimIn({ folder: '.', javaHome: JAVA_25 }, words);
     expect(status).toBe(1);
     expect(unwrapped(stdout)).toContain(`${id}. ${CURATOR_DEFECTS[id].title}`);
-    expect(unwrapped(stdout)).toContain(`Next ${CURATOR_DEFECTS[id].workaround}`);
+    expect(unwrapped(stdout)).toContain(`Next For a workaround, see \`zabsim history ${id}\`.`);
   });
 });

@@ -90,14 +90,16 @@ const withoutColumns = (line: string): string =>
 /** Reads the first finding of a report. It has rows with a label in their first nine columns. */
 function printedIn(stdout: string): Printed {
   const [finding = ''] = stdout.split(/\n\n|\nTo repeat/);
-  const [head = '', ...rows] = finding.split(/\n(?= {2}(?:Where|Why|Story|Phases|Rules|Next|Also|Seen) )/);
+  const [head = '', ...rows] = finding.split(
+    /\n(?= {2}(?:Where|Why|Story|Diff|Phases|Rules|Tried|Next|Also|Seen) )/,
+  );
   const linesOf = (label: RegExp): string[] =>
     rows
       .filter((row) => label.test(row.slice(0, 9)))
       .flatMap((row) => row.split('\n').map((line) => line.slice(9)));
   const reasons = linesOf(/Why|Story|Phases|Rules/)
     .map(withoutColumns)
-    .filter((line) => line !== 'on the disk of');
+    .filter((line) => line !== 'on disk');
   return {
     headline: plain(head.replace(/ {2,}\S+:\d+:\d+$/, '')),
     fingerprint: /fingerprint ([\da-f]{16})/.exec(stdout)?.[1] ?? '',

@@ -48,7 +48,7 @@ const CASES: readonly Case[] = [
     heading: /^✘ A wrong answer\. A server had other data/,
     topLane: 'zk1',
     fault: 'zk3 was cut off from everybody',
-    reason: 'although it had the txn on its disk',
+    reason: 'It had 0x100000002 in its log',
   },
   {
     name: 'a missed expectation',

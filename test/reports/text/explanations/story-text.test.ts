@@ -11,7 +11,7 @@ const LINKS: readonly ChainLink[] = [
   { atMs: 4000, text: 'zk3 proposed it.', copies: [], proof },
   {
     atMs: 14_025,
-    text: 'zk3 committed it, although its own disk lacked it.',
+    text: 'zk3 committed it, counting itself and zk1 as ACKs.',
     copies: ['zk1'],
     isViolation: true,
     proof,
@@ -21,19 +21,26 @@ const LINKS: readonly ChainLink[] = [
 
 describe('the lines of a story', () => {
   it('have the times, the mark and the copies in columns', () => {
-    expect(storyLines(LINKS, { columns: 65, palette: PLAIN })).toEqual([
-      '                                                   on the disk of',
+    expect(storyLines(LINKS, { columns: 58, palette: PLAIN })).toEqual([
+      '                                                   on disk',
       '   0.900 s  The disk of zk3 stalled.',
       '   4.000 s  zk3 proposed it.                       –',
-      '▶ 14.025 s  zk3 committed it, although its own     zk1',
-      '            disk lacked it.',
+      '▶ 14.025 s  zk3 committed it, counting itself and  zk1',
+      '            zk1 as ACKs.',
       '  14.030 s  zk3 crashed.                           zk1',
     ]);
   });
 
   it('name the copies only where they change, if the text is too narrow for a column', () => {
-    const text = storyLines(LINKS, { columns: 50, palette: PLAIN }).join(' ').replace(/ +/g, ' ');
-    expect(text.match(/\[.*?\]/g)).toEqual(['[on the disk of: –]', '[on the disk of: zk1]']);
+    const text = storyLines(LINKS, { columns: 45, palette: PLAIN }).join(' ').replace(/ +/g, ' ');
+    expect(text.match(/\[.*?\]/g)).toEqual(['[on disk: –]', '[on disk: zk1]']);
+  });
+
+  it('say what the hidden probe client is, if a step names it', () => {
+    const link = { atMs: 0, text: 'settling-probe lost its connection.', proof };
+    expect(storyLines([link], { columns: 100, palette: PLAIN })[1]).toMatch(
+      /^settling-probe is Zabsim's own/,
+    );
   });
 
   it('keep the names of users as text', () => {
@@ -52,14 +59,12 @@ it.each([
 
 describe('one mistake that breaks several promises', () => {
   const RUN = 'run ZABSIM-1 --release ZABSIM-1 --seed 1';
-  const marksIn = (text: string): number => text.split('▶').length - 1;
+  const marksIn = (text: string): number => text.match(/▶ +[\d.]+ s /g)?.length ?? 0;
 
   it('is told once, before the name of its defect', async () => {
     const { stdout } = await zabsim(RUN);
     expect(marksIn(stdout)).toBe(1);
-    expect(stdout).toMatch(
-      /▶.*was broken by ZABSIM-1.*Seen +nothing-committed-lost, quorum-commits, .* are broken\./s,
-    );
+    expect(stdout).toMatch(/promises nothing-committed-lost, quorum-commits, .*▶.*was broken by ZABSIM-1/s);
   });
 
   it('has an entry with a story for each promise in the JSON and in JUnit', async () => {

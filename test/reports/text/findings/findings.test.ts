@@ -93,32 +93,23 @@ describe('the findings of a run', () => {
     expect(reportOf({ promises: [first, later] })).toContain('ZOOKEEPER-1667');
   });
 
-  it.each([
-    ['ZOOKEEPER-2872', '3.5.10 repairs ZOOKEEPER-2872; this failure was not run on it.'],
-    [
-      'ZOOKEEPER-3911',
-      '3.9.3 repairs ZOOKEEPER-3911; this failure was not run on it. In 3.5.10, the same harm',
-    ],
-    ['ZOOKEEPER-1653', 'No upgrade helps: 3.10.0 still has ZOOKEEPER-1653.'],
-  ])('state only what the catalogue knows of %s, if no other release was run', (issue, help) => {
-    const promises = [{ ...LOST, brokenBy: { defects: [issue] } }];
-    expect(reportOf({ release: '3.5.4', promises })).toContain(`Next   ${help}`);
-  });
-
-  it('say which defect an upgrade repairs, if another one stays', () => {
-    const upgrades = [{ release: '3.5.10', outcome: 'kept', seeds: 5 }] as const;
-    const promises = [{ ...LOST, brokenBy: { defects: ['ZOOKEEPER-2872', 'ZOOKEEPER-1653'], upgrades } }];
-    expect(reportOf({ release: '3.5.4', promises })).toContain(
-      'Upgrade to 3.5.10, which repairs ZOOKEEPER-2872.',
-    );
-  });
+  it.each(['ZOOKEEPER-2872', 'ZOOKEEPER-1653'])(
+    'give no untried advice against %s, only its history',
+    (issue) => {
+      const report = reportOf({ release: '3.5.4', promises: [{ ...LOST, brokenBy: { defects: [issue] } }] });
+      expect(report).toContain(`Next   npx zabsim history ${issue}\n`);
+      expect(report).not.toContain('Tried');
+    },
+  );
 
   it('advise only the newer release if a consequence needs a later repair than its cause', () => {
-    const keptOn = (release: string) => [{ release, outcome: 'kept', seeds: 5 }] as const;
+    const keptOn = (release: string) => [{ release, flag: release, outcome: 'kept', seeds: 5 }] as const;
     const defects = ['ZOOKEEPER-2872', 'ZOOKEEPER-2332'];
     const first = { ...LOST, brokenBy: { defects: defects.slice(0, 1), upgrades: keptOn('3.5.10') } };
     const later = { ...LOST, name: 'watches', brokenBy: { defects, upgrades: keptOn('3.9.3') } };
-    expect(reportOf({ promises: [first, later] }).match(/Upgrade to \S+/g)).toEqual(['Upgrade to 3.9.3.']);
+    expect(reportOf({ promises: [first, later] }).match(/With --release \S+/g)).toEqual([
+      'With --release 3.9.3,',
+    ]);
   });
 
   it('explain a hang without a clue by what the code waits for, once', () => {

@@ -39,28 +39,37 @@ const CRASH_LOOP = '{ every: 1500ms, from: 1s, crash: zk2, restartAfter: 0s }';
 
 describe('a healthy quorum', () => {
   it.each([
-    ['ZABSIM-49', 'a hung disk', `${HUNG}, ${heal('zk1, zk3')}`, 'no-service', 'followsWhoeverIsNamed'],
-    ['ZABSIM-50', 'a closed port', `${CLOSED}, ${heal('zk1, zk2')}`, 'no-service', 'electionHasNoMemory'],
+    [
+      'ZABSIM-49',
+      'a hung disk',
+      `${HUNG}, ${heal('zk1, zk3')}`,
+      'no-service',
+      /disk of zk2 stalled.*\nzk\d [^\n]*zk2 [^\n]*It chose zk2 \d+ more times/s,
+    ],
+    [
+      'ZABSIM-50',
+      'a closed port',
+      `${CLOSED}, ${heal('zk1, zk2')}`,
+      'no-service',
+      /zk3 [^\n]*quorum port.*\nzk\d elected zk3 [^\n]*It chose zk3 \d+ more times/s,
+    ],
     [
       'ZABSIM-51',
       'a cut between followers',
       `${CUT}, ${heal('zk1, zk3')}`,
       'member-left-out',
-      'joiningNeedsOthers',
+      /zk1 was cut off from zk2.*\nzk1 voted for itself.*\nzk1 did(?: not|n't) serve/s,
     ],
-  ])(
-    'does not serve with %s and %s, and serves in the repaired model',
-    (issue, _, timeline, rule, reason) => {
-      const more = issue === 'ZABSIM-50' ? FAR : '';
-      const { chain, ...broken } = defined(
-        runSimulation(scenario(timeline, more, issue), '1').promises.find(({ name }) => name === NAME),
-        'the promise',
-      );
-      expect(broken).toMatchObject({ kept: false, rule });
-      expect(chain?.rules.map(({ id }) => id)).toEqual([reason]);
-      expect(verdictOf(timeline, more).witness).toMatch(/served and committed from/);
-    },
-  );
+  ])('does not serve with %s and %s, and serves in the repaired model', (issue, _, timeline, rule, facts) => {
+    const more = issue === 'ZABSIM-50' ? FAR : '';
+    const { chain, ...broken } = defined(
+      runSimulation(scenario(timeline, more, issue), '1').promises.find(({ name }) => name === NAME),
+      'the promise',
+    );
+    expect(broken).toMatchObject({ kept: false, rule });
+    expect(chain?.links.map(({ text }) => text).join('\n')).toMatch(facts);
+    expect(verdictOf(timeline, more).witness).toMatch(/served and committed from/);
+  });
 
   it('has its whole deadline, and no more', () => {
     const { atMs } = verdictOf(`${HUNG}, ${heal('zk1, zk3')}`, '', 'ZABSIM-49');
