@@ -40,7 +40,7 @@ describe('zabsim run with a release that breaks a promise', () => {
   it('still prints the run if the user interrupts the search', async () => {
     const { stdout, status } = await zabsim(RUN, { interruptWhen: afterSteps(5) });
     expect(status).toBe(130);
-    expect(stdout).toContain('watches is broken');
+    expect(stdout).toMatch(/^✘ .*promise watches/s);
     expect(stdout).toMatch(
       /It is unknown whether watches was broken by known defects: the search was interrupted/,
     );

@@ -73,7 +73,7 @@ describe('zabsim run with a folder', () => {
     ['--bail', 1],
   ])('with %s prints %i whole reports', async (option, reports) => {
     const { stdout } = await zabsim(`run all --seed 1 ${option}`);
-    expect(stdout.match(/^npx zabsim view /gm)).toHaveLength(reports);
+    expect(stdout.match(/ promises? kept\b/g)).toHaveLength(reports);
   });
 
   it('with --bail starts no run after the first that fails, and says what is left', async () => {

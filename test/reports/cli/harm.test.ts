@@ -107,7 +107,7 @@ it.each([
     'a closed session',
     'expire: app',
     '',
-    'Why 5.0 s Zabsim began to expire the session of app, by closing it from another connection.',
+    'at 5.0 s, Zabsim began to expire the session of app, by closing it from another connection.',
   ],
   ['a pause', 'pause: all, for: 3s', '{ latency: writes, atMost: 1s }', 'were paused for 3.0 s'],
   ['an own text', 'expire: app', '{ session: Expired, times: 0, text: it stays }', 'missed `it stays`'],

@@ -52,9 +52,11 @@ const ROUTES: Readonly<Record<string, (seed: number) => Promise<EndedInFolder>>>
   merge: merged,
 };
 
-/** The first sentences of the first failure, which may take several lines. */
+/** The first sentences of the first failure, which may take several lines. A campaign has no note after them. */
 const headlineIn = (log: string): string =>
-  defined(/^✘ .*(\n {2}(?!(Runs|Where|Why|Next|Also|Seen) ).*)*/m.exec(log)?.[0], log).replace(/\s+/g, ' ');
+  defined(/^✘ .*(\n {2}(?![A-Z][a-z]+ {2}|Phases ).*)*/m.exec(log)?.[0], log)
+    .replace(/\s{2,}\(?(promises?|expectation at) .*$/, '')
+    .replace(/\s+/g, ' ');
 
 /** When the first violation happened, by the story or else by the evidence. Shrinking changes that time. */
 function timeSeenIn(log: string): string | undefined {

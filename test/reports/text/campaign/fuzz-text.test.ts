@@ -134,19 +134,18 @@ describe('the text of a campaign', () => {
       proof: { event: 'committed', atMs: 0, index: 0 },
     } as const;
     const links = [1, 2, 3, 4, 5, 6].map((atMs) => ({ ...link, atMs }));
-    const rules = [{ id: 'ends', text: 'An ephemeral ends.' }];
-    const chain = { atMs: 6, links, rules, remedies: [{ text: 'Create it again.' }] };
+    const chain = { atMs: 6, links, rules: [], remedies: [] };
     const missed = { ...FAILURE, promise: 'expectation', shape: 'expectation/a', chain };
 
-    it('has the chain and its remedy, also if it is verbose, like the JUnit report', () => {
+    it('has all facts of the chain, also if it is verbose, like the JUnit report', () => {
       const report = { failures: [missed] };
       for (const printed of [text(report), text(report, true), junit(report)])
-        expect(printed).toMatch(/The znode went\.\s+An ephemeral ends\.\s+Next +Create it again\./);
+        expect(printed.match(/The znode went/g)).toHaveLength(links.length);
     });
 
-    it('keeps the rule of each chain if the screen has no room for the links', () => {
+    it('keeps the first fact of each chain if the screen has no room for the others', () => {
       const failures = [1, 2, 3].map((index) => ({ ...missed, index, file: `${index}.yaml` }));
-      expect(text({ failures }).match(/An ephemeral ends/g)).toHaveLength(3);
+      expect(text({ failures }).match(/s {2}The znode went\.\n(?! +\d)/g)).toHaveLength(3);
     });
   });
 

@@ -62,12 +62,12 @@ describe('the findings of a run', () => {
   it("state the README's outage once, with the line of the expectation, its setting and a tried remedy", async () => {
     const { stdout } = await zabsim('run paused.yaml --seed 1', { disk: { 'paused.yaml': PAUSED_LEADER } });
     expect(headlinesIn(stdout)).toEqual([
-      expect.stringMatching(/^✘ No write .* at most 5 ?s\. +paused\.yaml:8/),
+      expect.stringMatching(/^✘ No write .* at most 5 ?s\. +expectation at paused\.yaml:8/),
     ]);
     const [length = ''] = /[\d.]+ s/.exec(stdout) ?? [];
     expect(stdout.split(length)).toHaveLength(2);
-    expect(stdout.split('\n', 10).join(' ').replace(/ +/g, ' ')).toMatch(
-      /Why .*was paused .*syncLimit 5 × tickTime 2 ?s.* Next .*syncLimit.*With that change, the outage lasts up to \d\.\d s/,
+    expect(stdout.split('\n', 12).join(' ').replace(/ +/g, ' ')).toMatch(
+      /Why .*was paused .*syncLimit × tickTime: 10s.* Tried .*--vary ensemble\.syncLimit=2/,
     );
     expect(lineCount(stdout)).toBeLessThanOrEqual(30);
   });
@@ -115,7 +115,7 @@ describe('the findings of a run', () => {
   it('explain a hang without a clue by what the code waits for, once', () => {
     const story = { paths: [], steps: [], awaits: ['alice awaits /b', 'bob awaits /a'] };
     const text = reportOf({ promises: [{ ...LOST, name: 'code-progresses', story }] });
-    expect(text.match(/.*awaits.*/g)).toEqual(['  Why    alice awaits /b. bob awaits /a.']);
+    expect(text.match(/.*awaits.*/g)).toEqual(['  Steps  alice awaits /b', '         bob awaits /a']);
   });
 
   it("guess no cause and no next step for a check of the user's without a chain", () => {
