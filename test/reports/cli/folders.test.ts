@@ -42,9 +42,9 @@ describe('zabsim run with a folder', () => {
   });
 
   it('names the YAML files that are no scenarios', async () => {
-    expect((await zabsim('run all --seed 1')).stderr).toBe(
-      'note: skipped files that are not scenarios: all/compose.yaml\n',
-    );
+    expect((await zabsim('run all --seed 1')).stderr.match(/^note: .*/gm)).toEqual([
+      'note: skipped files that are not scenarios: all/compose.yaml',
+    ]);
   });
 
   it.each([

@@ -280,7 +280,7 @@ describe('the strip', () => {
     rounds.end();
     const record = recordWith({ faults: [] });
     const [first, second] = stripLines({ ...record, timeline: { ...record.timeline, rows } }, narrow);
-    expect(first).toMatch(/ ──\?{34}────$/);
+    expect(first).toMatch(/ (──\?\?){9}────$/);
     expect(second).toMatch(/ ─{40}$/);
   });
 });

@@ -120,7 +120,7 @@ duration: 11s`);
 clients: { app: { does: [{ every: 1s, from: 2s, get: / }] } }
 timeline: [{ at: 3s, expire: app }]
 duration: 9s`);
-    expect(stdout).toMatch(/^✔ .*at 3\.0 s, another process/s);
+    expect(stdout).toMatch(/^✔ .*at 3\.0 s, .*session of app/s);
   });
 
   it("doesn't call errors such as NONODE a lack of service", async () => {
