@@ -91,17 +91,17 @@ const withoutColumns = (line: string): string =>
 function printedIn(stdout: string): Printed {
   const [finding = ''] = stdout.split(/\n\n|\nTo repeat/);
   const [head = '', ...rows] = finding.split(
-    /\n(?= {2}(?:Where|Why|Story|Diff|Phases|Rules|Tried|Next|Also|Seen) )/,
+    /\n(?= {2}(?:Where|Why|Story|Diff|Phases|Tried|Next|Also|Seen) )/,
   );
   const linesOf = (label: RegExp): string[] =>
     rows
       .filter((row) => label.test(row.slice(0, 9)))
       .flatMap((row) => row.split('\n').map((line) => line.slice(9)));
-  const reasons = linesOf(/Why|Story|Phases|Rules/)
+  const reasons = linesOf(/Why|Story|Phases/)
     .map(withoutColumns)
     .filter((line) => line !== 'on disk');
   return {
-    headline: plain(head.replace(/ {2,}\S+:\d+:\d+$/, '')),
+    headline: plain(head.replace(/\s{2,}(?:\(?(?:promises?|expectation at) .*|\S+:\d+:\d+)$/, '')),
     fingerprint: /fingerprint ([\da-f]{16})/.exec(stdout)?.[1] ?? '',
     reasons: plain(reasons.join(' ')).split(/(?<=\.) /),
     // A page cannot name the file of its scenario in a command.
