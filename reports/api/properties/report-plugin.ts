@@ -31,8 +31,10 @@ async function report(details: fc.RunDetails<unknown>, draw: Draw): Promise<neve
   const { message, stack, hasEvidence } = partsOf(cause, draw);
   const stopped = draw.isOutOfTime ? [SHRINKING_STOPPED] : details.interrupted ? [INTERRUPTED] : [];
   const failure = failureOf(cause, draw);
-  // The token reproduces the run. fast-check's own report adds something only if the property has other arguments.
-  const isTokenEnough = draw.attempt.shownToken !== undefined && [details.counterexample].flat().length === 1;
+  // fast-check's own report adds something if the property has other arguments, or if no report lists the faults.
+  const { result, shownToken } = draw.attempt;
+  const hasReport = shownToken !== undefined && result !== undefined && result.verdict !== 'kept';
+  const isTokenEnough = hasReport && [details.counterexample].flat().length === 1;
   const isAsked = details.verbose !== fc.VerbosityLevel.None;
   const footer = [...stopped, ...(isTokenEnough && !isAsked ? [] : [await defaultMessage(details)])];
   const text = [failure, ...(footer.length > 0 ? ['', ...footer] : [])].join('\n');
