@@ -60,8 +60,7 @@ export class Explanations {
 
   /** The story of a broken promise, or for a check of user code, the history of its znodes and clients. */
   ofPromise(own: Broken): Excerpt {
-    if (!isPromise(own.promise))
-      return { story: historyOfCheck(this.#repeated().whole(), own.contradiction) };
+    if (!isPromise(own.promise)) return { story: historyOfCheck(this.#repeated().whole(), own) };
     if (!this.#isForStories) return {};
     const history = this.#repeated().whole();
     // A repetition that takes another course, as it may with Java code, would explain another run.

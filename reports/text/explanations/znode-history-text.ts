@@ -66,7 +66,7 @@ function linesWith(history: CheckHistory, count: number, style: TextStyle): stri
       places,
       style,
     ),
-    ...history.awaits.flatMap((line) => hanging('', withBriefPlaces(cut(line), history.place), columns)),
+    ...history.awaits.flatMap((line) => hanging('', cut(withBriefPlaces(line, where)), columns)),
   ];
 }
 
@@ -101,10 +101,11 @@ function briefPlace(place: string, where = ''): string {
   return `/${fileOf(where)}`.endsWith(`/${file}`) ? `line ${line}` : `${file}:${line}`;
 }
 
+/** Shortens the place in a sentence such as `ann waited for a timer, at src/lock.ts:31:15`. */
 const withBriefPlaces = (text: string, where: string | undefined): string =>
-  where === undefined
-    ? text
-    : text.replace(new RegExp(`(?<= )${RegExp.escape(fileOf(where))}:(\\d+)(?::\\d+)?`, 'g'), 'line $1');
+  text.replace(/(?<=, at )(?:\S*\/)?(\S+?:\d+(?::\d+)?)(?=[;,]|$)/, (place, name: string) =>
+    fileOf(place) === fileOf(where ?? '') ? briefPlace(place, where) : briefPlace(name),
+  );
 
 /** Steps that change no znode are faint. `origins` are the place and the session to print after each step. */
 function stepLines(

@@ -27,7 +27,7 @@ const MAX_LINES = { why: 5, next: 3, also: 4 };
 const MIN_EVIDENCE = 5;
 /** Evidence gets this many lines even if room is short. */
 const LEAST_EVIDENCE = 2;
-/** The history of a failed check is its only explanation, so it gets this many lines before any later finding. */
+/** The history of a failed check is its only explanation, so it gets this many lines even if room is short. */
 const MIN_HISTORY = 14;
 const MAX_OF_A_KIND = 5;
 /** Of many runs, this many findings after the first show their whole story, even if there is no room for it. */
@@ -59,7 +59,7 @@ export const fitsIn = (findings: readonly Finding[], style: TextStyle, room: num
 function usualLines(findings: readonly Finding[], style: TextStyle, room: number): string[] {
   const [first] = findings;
   if (first === undefined) return [];
-  const spare = room - findingLines(first, style, first.history ? MIN_HISTORY : MIN_EVIDENCE).length;
+  const spare = room - findingLines(first, style, first.history ? room : MIN_EVIDENCE).length;
   const rest = restLines(findings, (later) => laterLines(later, style, spare));
   return [
     ...filledLines(first, style, room - rest.length, hasStory(first) ? MIN_EVIDENCE : LEAST_EVIDENCE),

@@ -129,19 +129,24 @@ function faultLines({ name, atMs = Infinity, voidedBy, chain }: PromiseResult, r
 }
 
 /** The checker's verdict on a check of user code, and what it has found out about a hang or an error. */
-export const checkerCluesOf = (promise: PromiseResult): readonly string[] => [
-  ...(promise.story === undefined ? [] : verdictOf(promise)),
-  ...typedLinesOf(promise).flatMap(({ kind, text, brief = text }) => (kind === 'clue' ? brief : [])),
-];
+export function checkerCluesOf(promise: PromiseResult): readonly string[] {
+  const clues = typedLinesOf(promise).flatMap(({ kind, text, brief = text }) =>
+    kind === 'clue' ? brief : [],
+  );
+  if (promise.story === undefined) return clues;
+  // The headline or the evidence has the user's own message.
+  const verdict = factsOf(withWaitsInHistory(promise)).filter((line) => !hasMessage(line, promise));
+  return asSentences([...verdict, ...clues]);
+}
 
-/** The checker's facts as sentences, without a message of the user's, which the headline or the evidence has. */
-const verdictOf = (promise: PromiseResult): readonly string[] =>
-  factsOf(withWaitsInHistory(promise))
-    .filter((line) => !hasMessage(line, promise))
-    .join('\0')
-    .replaceAll('\0but ', ', but ')
-    .split('\0')
-    .map((line) => withFullStop(line.replace(/^(?:the|client|a) /, (word) => upperFirst(word))));
+/** Joins each line of a checker that begins with "but" to the line before it. */
+const asSentences = (lines: readonly string[]): readonly string[] =>
+  lines.flatMap((line, index) => {
+    if (index > 0 && line.startsWith('but ')) return [];
+    const next = lines[index + 1];
+    const sentence = next?.startsWith('but ') ? `${line}, ${next}` : line;
+    return withFullStop(sentence.replace(/^(?:the|client|a|if) /, (word) => upperFirst(word)));
+  });
 
 const hasMessage = (line: string, { message }: PromiseResult): boolean =>
   message !== undefined && line.includes(message.replace(/…$/, '')) && !line.includes(' is broken: ');

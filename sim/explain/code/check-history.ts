@@ -4,9 +4,11 @@ import { ErrorCode } from '../../../protocol/errors.ts';
 import type { Contradiction } from '../../judge/checkers/checker.ts';
 import { parentOf } from '../../judge/checkers/state/model/argument-rules.ts';
 import { userMessage } from '../../judge/checkers/user-code/messages.ts';
+import { pathsNamedIn } from '../../judge/checkers/user-code/named-paths.ts';
 import { wordsFor } from '../../judge/checkers/words.ts';
-import { typedLinesOf, withEvidence } from '../../judge/harm/evidence-lines.ts';
+import { typedLinesOf, withEvidence, wordedEvidence } from '../../judge/harm/evidence-lines.ts';
 import { clockTime, fromMs, type Micros } from '../../kernel/time.ts';
+import type { Cause } from '../../model/catalogues/causes.ts';
 import { definitionOf } from '../../model/catalogues/fault-kinds.ts';
 import { isOfTracker, SETUP_MAIN } from '../../model/plan/java-clients.ts';
 import type { RunPlan } from '../../model/plan/plan.ts';
@@ -18,10 +20,11 @@ import { faultsIn } from '../chains/faults.ts';
 import { callText, few } from '../../model/trace/call-words.ts';
 import { setsWatch } from '../facts/fact-text.ts';
 import type { RunHistory } from '../history.ts';
+import type { Broken } from '../stories/breach.ts';
 import { isOfFake, tellingCalls } from './fake-calls.ts';
 import { bestSteps, placeOf, repetitionsIn, sessionNumbersIn, SHOWN_STEPS, stepOf } from './history-steps.ts';
 import { judgedCalls } from './judged-calls.ts';
-import { byRelevance, wordsIn } from './relevance.ts';
+import { byRelevance, type Focus, wordsIn } from './relevance.ts';
 import type { ClientCall, HistoryFact } from './znode-history.ts';
 
 /** A result keeps at most this many steps for `--verbose`, because campaigns store it for each failure. */
@@ -31,6 +34,9 @@ const MAX_PATHS = 5;
 /** The history says what at most this many clients were waiting for, because it's read once for each of them. */
 const MAX_WAITING = 8;
 
+/** The checks that fail if a client waits too long. For these, it also matters what the other clients wait for. */
+const CHECKS_OF_PROGRESS = ['code-progresses', 'deadlines-met'];
+
 /** The history of a run up to the moment at which a check failed. */
 interface Past {
   readonly facts: readonly HistoryFact[];
@@ -39,8 +45,9 @@ interface Past {
 }
 
 /** What the clients did before a check failed, with each step ranked by its relevance to that check. */
-export function historyOfCheck(history: RunHistory, { scope, violation, naming }: Contradiction): CheckStory {
-  const { until, parties = [], paths = [] } = scope;
+export function historyOfCheck(history: RunHistory, { promise, contradiction }: Broken): CheckStory {
+  const { scope, violation } = contradiction;
+  const { until, parties = [] } = scope;
   const { nameOf, plan, znodes } = history;
   const all = znodes.facts.filter(
     (fact) => fact.at <= until && !isOfTracker(plan, fact.party, fact.paths[0]) && !isOfZabsim(fact, history),
@@ -48,12 +55,13 @@ export function historyOfCheck(history: RunHistory, { scope, violation, naming }
   const judged = judgedCalls(violation, all);
   const failing = judged.at(-1);
   const past = failing?.at === until ? all.slice(0, all.indexOf(failing) + 1) : all;
+  const faults = new Map(faultsIn(history).map(({ index, cause }) => [index, cause]));
   const fakeCalls = tellingCalls(past, parties);
   const facts = past.filter((fact, index) =>
-    isOfFake(fact) ? fakeCalls.includes(fact) : isStep(past, index),
+    isOfFake(fact) ? fakeCalls.includes(fact) : isStep(past, index, faults),
   );
 
-  const words = new Set(wordsIn(userMessage(violation, wordsFor(naming)) ?? ''));
+  const { words, paths } = namesIn(promise, contradiction);
   const active = [...new Set(facts.map(({ party }) => party))].filter((party) => party !== ENVIRONMENT);
   // The programs that report to `zabsim serve` aren't linked to their sessions, so any client may be theirs.
   const isUnlinked = parties.some((party) => plan.clients[clientIndex(party)] === undefined);
@@ -72,7 +80,6 @@ export function historyOfCheck(history: RunHistory, { scope, violation, naming }
   );
 
   const ranks = new Map(order.map((position, rank) => [position, rank]));
-  const faults = new Map(faultsIn(history).map(({ index, cause }) => [index, cause]));
   const context = { nameOf, faults, until, sessionNumbers: sessionNumbersIn(past) };
   const steps = groups.map((same, position) => ({
     ...stepOf(same, context),
@@ -96,8 +103,23 @@ export function historyOfCheck(history: RunHistory, { scope, violation, naming }
   };
 }
 
+/** The words and paths in the user's message, and in what the checker says about clients that hang or wait. */
+function namesIn(promise: string, contradiction: Contradiction): Pick<Focus, 'words' | 'paths'> {
+  const { scope, violation, naming } = contradiction;
+  const { lines } = wordedEvidence(contradiction);
+  const textOf = (wanted: string): string =>
+    lines.flatMap(({ kind, text }) => (kind === wanted ? text : [])).join(' ');
+  const clues = textOf('clue');
+  const waits = CHECKS_OF_PROGRESS.includes(promise) ? textOf('wait') : '';
+  const named = wordsIn(clues).filter((word) => !/^\d/.test(word));
+  return {
+    words: new Set([...wordsIn(userMessage(violation, wordsFor(naming)) ?? ''), ...named]),
+    paths: [...(scope.paths ?? []), ...pathsNamedIn(`${clues} ${waits}`)],
+  };
+}
+
 /** Whether the fact at `index` tells something that its neighbours don't, and isn't just the start of the run. */
-function isStep(facts: readonly HistoryFact[], index: number): boolean {
+function isStep(facts: readonly HistoryFact[], index: number, faults: ReadonlyMap<number, Cause>): boolean {
   const fact = facts[index];
   if (fact?.kind !== 'event') return true;
   const { event, at, party } = fact;
@@ -106,17 +128,22 @@ function isStep(facts: readonly HistoryFact[], index: number): boolean {
     return other?.kind === 'event' && other.at === at ? other.event.type : undefined;
   };
   switch (event.type) {
-    case 'fault':
-      return (
-        event.struck.length > 0 && event.kind !== 'stretch' && definitionOf(event.kind).effect !== 'repairs'
-      );
+    case 'fault': {
+      // Of the kinds that have a cause, `faults` has those that hit something. A stretch has events of its own.
+      const { cause, effect } = definitionOf(event.kind);
+      if (cause !== undefined) return faults.has(fact.index);
+      return event.struck.length > 0 && event.kind !== 'stretch' && effect !== 'repairs';
+    }
     case 'started':
       return event.incarnation > 1;
     case 'keeperState': {
+      const isOfParty = (other: HistoryFact): boolean => other.party === party && other.session !== undefined;
+      const firstInSession = facts.find(isOfParty);
+      // Failed attempts before the first session matter only if the client never got one.
+      if (firstInSession !== undefined && firstInSession.index > fact.index) return false;
       // A new session shows in the number that its steps have. A connection matters if it continues a session.
-      const isEarlier = (other: HistoryFact): boolean =>
-        other.party === party && other.session === fact.session;
-      return event.state !== 'SyncConnected' || facts.find(isEarlier) !== fact;
+      const isOfSession = (other: HistoryFact): boolean => isOfParty(other) && other.session === fact.session;
+      return event.state !== 'SyncConnected' || facts.find(isOfSession) !== fact;
     }
     case 'crashed':
     case 'paused':
@@ -139,9 +166,6 @@ function missingRestart(party: Party, plan: RunPlan, { facts, nameOf }: Past): r
   if (last?.kind !== 'event' || last.event.type !== 'crashed' || last.event.isAbnormal !== true) return [];
   return [`${nameOf(party)} had been down since ${clockTime(last.at)}, and has no \`restartAfterExit\``];
 }
-
-/** The checks that fail if a client waits too long. For these, it also matters what the other clients wait for. */
-const CHECKS_OF_PROGRESS = ['code-progresses', 'deadlines-met'];
 
 /** Moves the lines on what clients wait for from the evidence to the history, and drops those of bystanders. */
 export function withWaitsInHistory(promise: PromiseResult): PromiseResult {

@@ -1,3 +1,4 @@
+import { ErrorCode } from '../../../protocol/errors.ts';
 import type { SessionId } from '../../../protocol/ids.ts';
 import { parentOf } from '../../judge/checkers/state/model/argument-rules.ts';
 import { groupBy } from '../../kernel/groups.ts';
@@ -149,7 +150,9 @@ function slowTimesOf({ at, call }: HistoryFact, until: number): Pick<StoryStep, 
   const { invokedAt, endedAt = at, answer } = call;
   return {
     ...(at - invokedAt >= SLOW && { sentMs: toMs(invokedAt) }),
-    ...(answer && endedAt - at >= SLOW && endedAt <= until && { answeredMs: toMs(endedAt) }),
+    ...(answer?.err === ErrorCode.OK &&
+      endedAt - at >= SLOW &&
+      endedAt <= until && { answeredMs: toMs(endedAt) }),
   };
 }
 

@@ -27,7 +27,7 @@ export interface Focus {
 const START = { judged: 0, fault: 0, named: 0.5, trouble: 1, lastStep: 1, error: 1.5 };
 /** This many steps of a client after a lost answer show how it coped, so they're as near as the loss itself. */
 const REACTIONS = 3;
-/** Added to a starting point if its client isn't one that the check names. */
+/** Added to a starting point if its client isn't one that the check names. A fault gets half of it. */
 const OF_OTHER_CLIENT = 2;
 /** Added for each nearer step of the same kind, so that a loop can't fill the history. */
 const REPETITION = 1;
@@ -81,7 +81,7 @@ function startOf(
   const own = clientsOf(step);
   const isOfOthers = clients.length > 0 && own.length > 0 && !own.some((one) => clients.includes(one));
   const extra = isOfOthers ? OF_OTHER_CLIENT : 0;
-  if (step.kind === 'rollback' || eventOf(step)?.type === 'fault') return START.fault + extra;
+  if (step.kind === 'rollback' || eventOf(step)?.type === 'fault') return START.fault + extra / 2;
   return Math.min(
     isNamed(step, focus) ? START.named + (step.kind === 'change' ? 0 : extra) : Infinity,
     isTrouble(step) || isReaction ? START.trouble + extra : Infinity,
@@ -173,20 +173,35 @@ function link(nodes: readonly Node[]): void {
       lastOfClient.set(client, node);
     }
     for (const path of step.paths) {
-      const write = (isAboutChildren(step) ? lastOfChild : lastWrite).get(path);
-      if (write !== undefined) node.earlier.push(write);
+      node.earlier.push(...writesBehind(step, path, { lastWrite, lastOfChild }));
       if (step.kind !== 'change') continue;
-      write?.later.push(node);
+      lastWrite.get(path)?.later.push(node);
       lastWrite.set(path, node);
       if (step.verb !== 'changed') lastOfChild.set(parentOf(path), node);
     }
   }
 }
 
-function isAboutChildren(step: HistoryFact): boolean {
+/** A list of children is linked to the creates of at most this many, because a queue may have thousands. */
+const MAX_LINKED_CHILDREN = 5;
+
+/** The writes that decide what a step finds at `path`. An error may also be due to its parent or a child. */
+function writesBehind(
+  step: HistoryFact,
+  path: string,
+  { lastWrite, lastOfChild }: Record<'lastWrite' | 'lastOfChild', ReadonlyMap<string, Node>>,
+): readonly Node[] {
+  const children = step.call?.answer?.body?.children;
   const event = eventOf(step);
-  if (event?.type === 'watchEvent') return event.eventType === 'NodeChildrenChanged';
-  return step.call?.body.op.startsWith('getChildren') === true;
+  const isAboutChildren =
+    children !== undefined || (event?.type === 'watchEvent' && event.eventType === 'NodeChildrenChanged');
+  const listed = (children ?? []).slice(0, MAX_LINKED_CHILDREN);
+  return [
+    (isAboutChildren ? lastOfChild : lastWrite).get(path),
+    ...listed.map((name) => lastWrite.get(`${path.replace(/\/$/, '')}/${name}`)),
+    errorOf(step) === ErrorCode.NONODE ? lastWrite.get(parentOf(path)) : undefined,
+    errorOf(step) === ErrorCode.NOTEMPTY ? lastOfChild.get(path) : undefined,
+  ].filter((write) => write !== undefined);
 }
 
 function spread(nodes: readonly Node[], direction: 'earlier' | 'later'): void {

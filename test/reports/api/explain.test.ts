@@ -12,7 +12,7 @@ import {
   simulate,
   ZooKeeper,
 } from '../../../reports/api/index.ts';
-import type { PromiseResult } from '../../../sim/model/trace/result.ts';
+import { shownSteps } from '../../support/sim/check-history.ts';
 import { replaceMarked } from '../../support/manual/markdown.ts';
 import { HEAD, planOf } from '../../support/scenarios/scenario-text.ts';
 import { asTest } from '../../support/reports/end-of-test.ts';
@@ -38,10 +38,9 @@ describe('the explanation of a race', () => {
 
   it('names the culprit and the source locations, as in the manual', async () => {
     expect(text).toMatch(
-      /Why .* deleted \/locks\/a\. +tidy-lock.ts:10:\d+\n.*create \/locks\/a\/n- got NONODE\. +tidy-lock.ts:8:/,
+      /Where +test\/reports\/api\/tidy-lock.ts:8:[^]*deleted \/locks\/a · line 10\n.*got NONODE from create .* · line 8\n/,
     );
-    expect(text).toMatch(/Next +Handle NONODE there/);
-    const shown = text.slice(0, text.indexOf('  saved')).replaceAll(resolve('test/reports/api'), '/project');
+    const shown = text.slice(0, text.indexOf('  saved')).replaceAll('test/reports/api/', '');
     const manual = resolve('reports/manual/repeat-reference.md');
     const command = 'npx vitest run test/reports/api/explain.test.ts -u';
     await expect(
@@ -75,7 +74,7 @@ describe('the explanation of a race', () => {
   });
 });
 
-describe('the chain of a check names', () => {
+describe('the history of a check shows', () => {
   const QUEUED = constants.ZOO_EPHEMERAL_SEQUENTIAL;
   const complains: ClientFunction = async (_zk, { sleep, report }) => {
     await sleep('12s');
@@ -98,7 +97,7 @@ describe('the chain of a check names', () => {
   const cases: readonly [string, RegExp, Record<string, ClientFunction>, string?][] = [
     [
       'an entry in a queue that was left behind',
-      /alice created the ephemeral \/n-0+\..*\/n-0+1, while \/n-0+ was still there/,
+      /alice created \/n-0+ .*alice created \/n-0+1 .*bob got \[.*\] from getChildren/,
       {
         async alice(zk) {
           await zk.create('/n-', '', QUEUED);
@@ -109,7 +108,7 @@ describe('the chain of a check names', () => {
     ],
     [
       'a create whose answer was lost',
-      /connections of alice .* broke.*alice created the ephemeral \/n-0+, but the answer was lost/,
+      /connections between alice .* were reset.*alice created \/n-0+ .*, but never got the answer/,
       {
         async alice(zk, { sleep }) {
           await sleep('4s');
@@ -121,7 +120,7 @@ describe('the chain of a check names', () => {
     ],
     [
       'a lost read that was not tried again',
-      /bob's exists \/a got CONNECTIONLOSS, and set no watch.*alice created \/a.*A read that fails sets no watch/,
+      /bob got CONNECTIONLOSS from exists \/a, which set no watch.*alice created \/a/,
       {
         async alice(zk, { sleep }) {
           await sleep('9s');
@@ -139,7 +138,7 @@ describe('the chain of a check names', () => {
     ],
     [
       'a write that took effect without an answer',
-      /bob's setData \/ got CONNECTIONLOSS, although it took effect/,
+      /bob set \/ to 'x' \(version 1\), but never got the answer/,
       {
         alice: looksAndComplains,
         async bob(zk, { sleep, report }) {
@@ -153,7 +152,7 @@ describe('the chain of a check names', () => {
     ],
     [
       'the end of the session of a holder',
-      /alice entered `work`.*alice was paused.*\/lock was deleted with the expired session of alice.*A paused process/,
+      /alice entered `work`.*alice was paused.*alice lost the ephemeral \/lock when its session expired/,
       {
         async alice(zk, { enter }) {
           await zk.create('/lock', '', constants.ZOO_EPHEMERAL);
@@ -165,12 +164,12 @@ describe('the chain of a check names', () => {
     ],
     [
       'a jumped queue, also if the first in the queue is not in the section',
-      /bob created the ephemeral \/n-0+1.*alice entered `work`, although \/n-0+1 was still ahead of it/,
+      /bob created \/n-0+1 .*alice got \[.*n-0+1.*\] from getChildren \/.*alice entered `work`/,
       { carol: queues(0, false), bob: queues(500, true), alice: queues(1000, true) },
     ],
     [
       'a write that was repeated, although it had taken effect',
-      /bob set \/ to 'x' \(version 1\), but the answer was lost.*\(version 2\), as its next write/,
+      /bob set \/ to 'x' \(version 1\), but never got the answer.*bob set \/ to 'x' \(version 2\)/,
       {
         alice: looksAndComplains,
         async bob(zk, { sleep }) {
@@ -182,7 +181,7 @@ describe('the chain of a check names', () => {
     ],
     [
       'an ephemeral that was not created again',
-      /alice was cut off.*\/up was deleted with the expired session.*opened no other.*had not created it again/,
+      /alice was cut off.*alice lost the ephemeral \/up when its session expired/,
       {
         async alice(zk, { sleep }) {
           await zk.create('/up', '', constants.ZOO_EPHEMERAL);
@@ -194,7 +193,7 @@ describe('the chain of a check names', () => {
     ],
     [
       'a watch that was set again for an event of the connection',
-      /alice set a watch.*got the state SyncConnected.*once more.*one event, for which it had set 2 watchers/,
+      /which set a data watch.*alice connected to .*which set a data watch.*watch event NodeDataChanged/,
       {
         async alice(zk, { sleep, report }) {
           const watch = () =>
@@ -212,7 +211,7 @@ describe('the chain of a check names', () => {
     ],
     [
       'a znode that came and went between two reads',
-      /alice deleted \/a.*bob's exists \/a got NONODE/,
+      /bob got NONODE from exists \/a.*alice deleted \/a.*bob got NONODE from exists \/a, 5 times/,
       {
         async alice(zk, { sleep }) {
           await sleep('4s');
@@ -229,7 +228,7 @@ describe('the chain of a check names', () => {
     ],
     [
       'a change that was missed in spite of a notification',
-      /alice created \/a.*bob was told of that, but did not read \/a again/,
+      /alice created \/a.*bob got the watch event NodeCreated \/a(?!.*from exists)/,
       {
         async alice(zk, { sleep }) {
           await sleep('4s');
@@ -244,7 +243,7 @@ describe('the chain of a check names', () => {
     ],
     [
       'a lost update',
-      /bob's getData \/ returned.*alice set \/ to 'a'.*bob set \/ to 'b' .* without asking for a version/,
+      /bob got .* from getData \/.*alice set \/ to 'a'.*bob set \/ to 'b'/,
       {
         async alice(zk, { sleep }) {
           await sleep('4s');
@@ -260,7 +259,7 @@ describe('the chain of a check names', () => {
     ],
     [
       'a change that was missed',
-      /bob's exists \/a got NONODE, without a watch.*alice created \/a/,
+      /bob got NONODE from exists \/a.*alice created \/a/,
       {
         async alice(zk, { sleep }) {
           await sleep('4s');
@@ -282,13 +281,8 @@ describe('the chain of a check names', () => {
     return promises.find(({ name }) => name === 'own');
   };
 
-  const whyOf = (promise: PromiseResult | undefined): string => {
-    const { links = [], rules = [] } = promise?.chain ?? {};
-    return [...links, ...rules].map(({ text }) => text).join(' ');
-  };
-
   it.for(cases)('%s', async ([, clue, clients, timeline]) => {
-    expect(whyOf(await historyOf(clients, timeline))).toMatch(clue);
+    expect(shownSteps(await historyOf(clients, timeline))).toMatch(clue);
   });
 
   it('a leftover of one of two sessions of a process, and each step has its own session and source location', async () => {
@@ -302,25 +296,8 @@ describe('the chain of a check names', () => {
     const changes = history?.story?.steps.filter(
       ({ change, place }) => change !== undefined && place !== undefined,
     );
-    expect(whyOf(history)).toMatch(/alice created .* was still there/);
+    expect(changes?.map(({ sessionNumber }) => sessionNumber)).toEqual([1, 2]);
     expect(new Set(changes?.map(({ session }) => session)).size).toBe(2);
-  });
-
-  it('nothing if clients have tidied up', async () => {
-    const alice: ClientFunction = async (zk) => {
-      const mine = await zk.create('/n-', '', QUEUED);
-      await zk.delete_(mine, -1);
-      await zk.create('/n-', '', QUEUED);
-    };
-    expect(whyOf(await historyOf({ alice, bob: looksAndComplains }))).toBe('');
-  });
-
-  it('nothing if the client of the check has not used the znode of a mistake', async () => {
-    const alice: ClientFunction = async (zk) => {
-      await zk.create('/n-', '', QUEUED);
-      await zk.create('/n-', '', QUEUED);
-    };
-    expect(whyOf(await historyOf({ alice, bob: complains }))).toBe('');
   });
 });
 
@@ -353,7 +330,7 @@ it('no line in the message of a check looks like a stack frame', async () => {
   const checks = { mine: () => 'at first (/a.js:1:2)\n  at second (/a.js:3:4)' };
   const result = await simulate(planWith(), { clients: { alice }, checks, mayBreak: 'mine' });
   const text = explain(result, { folder: newFolder() });
-  expect(text).toMatch(/\n +↳ at first \(\/a.js:1:2\)\n +↳ at second \(\/a.js:3:4\)\n/);
+  expect(text).toMatch(/Seen +at first \(\/a.js:1:2\)\n +↳ at second \(\/a.js:3:4\)\n/);
   expect(text).not.toMatch(/^\s*at /m);
 });
 
@@ -371,16 +348,16 @@ describe('the evidence of a check of the user', () => {
 
   it('has its name in quotes, and no note about what `zk` did in an older Zabsim', async () => {
     const evidence = await evidenceOf((zk) => zk.get('no-slash').catch(() => null));
-    expect(evidence).toMatch(/Seen +"no znode is left" is broken: .*\n +\/a is left\n +before that/);
+    expect(evidence).toMatch(/^✘ \/a is left .*\n +Why +"no znode is left" is broken: .*\n +Steps /);
   });
 
   it.each<[string, string, () => unknown, string?]>([
-    ['exits', 'calls process.exit', () => process.exit()],
-    ['exits', 'calls it after its function has returned', () => void setTimeout(() => process.exit(1), 10)],
-    ['crashes', 'throws', () => Promise.reject(new Error('uncaught'))],
-    ['crashes', 'is struck by a crash', () => undefined, 'timeline: [{ at: 3s, crash: alice }]'],
+    ['exited', 'calls process.exit', () => process.exit()],
+    ['exited', 'calls it after its function has returned', () => void setTimeout(() => process.exit(1), 10)],
+    ['crashed', 'throws', () => Promise.reject(new Error('uncaught'))],
+    ['crashed', 'is struck by a crash', () => undefined, 'timeline: [{ at: 3s, crash: alice }]'],
   ])('says that a client %s if it %s', async (verb, _how, end, timeline) => {
-    expect((await evidenceOf(end, timeline)).match(/alice +(?:exits|crashes)/g)).toEqual([`alice  ${verb}`]);
+    expect((await evidenceOf(end, timeline)).match(/(?<=alice +)(?:exited|crashed)/g)).toEqual([verb]);
   });
 });
 

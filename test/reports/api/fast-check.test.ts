@@ -55,9 +55,7 @@ describe('servers that lag', () => {
     const { counterexample } = await detailsOf(holds, { numRuns: 100, seed: 1, endOnFailure: true });
     const [run] = defined(counterexample ?? undefined, 'a failing run');
     const evidence = explain(await play(false, run), { folder: newFolder() });
-    expect(evidence).toMatch(
-      /alice created .*\/\w{6}-\d{10}.*alice's getChildren \/ returned .* too early to show that write/s,
-    );
+    expect(evidence).toMatch(/alice +created \/\w{6}-0{10} .*alice +got \[zookeeper\] from getChildren \//s);
     expect(evidence).toMatch(/Fault: (?:slowDisk|stallDisk|link)/);
     expect((await play(true, run)).verdict).toBe('kept');
   });
@@ -108,7 +106,7 @@ describe('the drawn faults', async () => {
       if (result.verdict !== 'kept') throw new Error(explain(result, { folder: newFolder() }));
     });
     const { errorInstance } = await detailsOf(holds, { seed: 1, endOnFailure: true });
-    expect(String(errorInstance)).toMatch(/"once" is broken.*the answer (?:was|is) lost/s);
+    expect(String(errorInstance)).toMatch(/"once" is broken.*but never got the answer/s);
   });
 
   it('hold a follower back, and the evidence names the read that its client got too early', async () => {
@@ -138,7 +136,9 @@ describe('the drawn faults', async () => {
       if (result.verdict !== 'kept') throw new Error(explain(result, { folder: newFolder() }));
     });
     const { errorInstance } = await detailsOf(holds, { seed: 1, endOnFailure: true });
-    expect(String(errorInstance)).toMatch(/hold back.*alice set \/ .*bob's exists \/ .* from the copy of/s);
+    expect(String(errorInstance)).toMatch(
+      /hold back.*alice +set \/ to '' \(version 3\).*bob +got OK \(version 2\) from exists \//s,
+    );
   });
 });
 

@@ -63,17 +63,12 @@ describe.skipIf(process.platform === 'win32')('the log of a failed property in V
     log = inFreshCheckout('npx vitest run a.test.js');
   }, 300_000);
 
-  it('has the evidence once, above the lines of fast-check, with one seed, and one command for each kind of shell', () => {
+  it('has the evidence and the command once, and no report or stack frame of fast-check', () => {
     const [first = ''] = log.split('[1/2]');
-    expect(first).toMatch(/^Error: ✘ [^]*code-survives is broken[^]*^Property failed after/m);
+    expect(first).toMatch(/^Error: ✘ [^]*code-survives is broken/m);
     const withoutCode = first.replace(/^ +\d+\| .*/gm, '');
-    expect(withoutCode.match(/is broken|\bseed\b|ZABSIM_REPEAT/g)).toEqual([
-      'is broken',
-      'ZABSIM_REPEAT',
-      'ZABSIM_REPEAT',
-      'seed',
-    ]);
-    expect(log).toContain('Counterexample: [no faults]');
+    expect(withoutCode.match(/is broken|\bseed\b|ZABSIM_REPEAT/g)).toEqual(['is broken', 'ZABSIM_REPEAT']);
+    expect(log).not.toMatch(/Property failed|Counterexample|fast-check-copy/);
   });
 
   it('has the lines that the manual shows', () => {
@@ -87,7 +82,6 @@ describe.skipIf(process.platform === 'win32')('the log of a failed property in V
     const [command = ''] = commandsIn(log);
     const again = inFreshCheckout(command);
     expect(again).toContain('1 failed | 1 skipped');
-    expect(again).toContain('Property failed after 1 tests');
     expect(again).toContain('This is the same failure, in the same run as recorded');
     expect(evidenceIn(again)).toMatch(/fingerprint \w{16}/);
     expect([evidenceIn(again), commandsIn(again)]).toEqual([evidenceIn(log), [command]]);
@@ -99,6 +93,8 @@ describe.skipIf(process.platform === 'win32')('the log of a failed property in V
     const [command = ''] = commandsIn(log);
     const again = inFreshCheckout(command, { path: '/renamed' });
     expect(again).toContain('This is not the recorded run. The recorded faults did not all take effect');
-    expect(again).toMatch(/1 failed \| 1 skipped[^]*create \/renamed got CONNECTIONLOSS/);
+    expect(again).toMatch(
+      /1 failed \| 1 skipped[^]*(?:CONNECTIONLOSS from create \/renamed|created \/renamed.*never got the answer)/,
+    );
   }, 300_000);
 });

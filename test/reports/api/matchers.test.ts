@@ -122,9 +122,7 @@ describe('a plan that does not come from a file', () => {
   it('is saved when it fails, and the printed command runs its test, which needs no file', () => {
     const message = failIn('stays whole', 5);
     const path = /saved {2}(\S+)$/m.exec(message)?.[1] ?? '';
-    expect(message).toMatch(
-      /\nZABSIM_REPEAT=test:5:z\S+ npx vitest run \S+a.test.ts -t '\^stays whole\$'\n.*Windows:\n.* -t stays\.whole"$/,
-    );
+    expect(message).toMatch(/\nZABSIM_REPEAT=test:5:z\S+ npx vitest run \S+a.test.ts -t '\^stays whole\$'$/);
     const { recorded } = planAt(path);
     expect(recorded).toMatchObject({ seed: '5', promise: 'legal-packets' });
     expect(simulate(path)).toMatchObject({

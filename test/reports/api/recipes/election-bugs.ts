@@ -31,7 +31,7 @@ const reconnected: Recipe = {
   name: 'CURATOR-696',
   breaks: 'mutual-exclusion',
   clients: twice((version) => candidate({ checksOwner: version === 'right', watchesItself: false })),
-  culprit: /(\w+) entered `leader`.*\n.*\/leader\/\S+ was deleted with the expired session of \1/,
+  culprit: /(\w+) +entered `leader`[^]*\1#1 +lost the ephemeral \/leader\/\S+ when its session expired/,
 };
 
 /** Replaces the leader now and then, by deleting its znode. */
@@ -50,7 +50,7 @@ const deposed: Recipe = {
     const code = candidate({ checksOwner: true, watchesItself: version === 'right' });
     return { alice: code, bob: code, carol: operator };
   },
-  culprit: /\w+ entered `leader`.*\n.*carol deleted \/leader\//,
+  culprit: /\w+ +entered `leader`[^]*carol +deleted \/leader\//,
 };
 
 type LatchFlaw = 'keeps the lead' | 'resets when it is next';
@@ -104,7 +104,7 @@ const racingReset: Recipe = {
   name: 'CURATOR-653',
   breaks: 'mutual-exclusion',
   clients: twice((version) => latch(version === 'wrong' ? 'keeps the lead' : undefined)),
-  culprit: /(\w+) entered `leader`.*\n.*\1 deleted \/latch\//,
+  culprit: /(\w+) +entered `leader`[^]*\1 +deleted \/latch\//,
 };
 
 const endlessReset: Recipe = {
@@ -117,7 +117,7 @@ const endlessReset: Recipe = {
         ? '50 new places in a second'
         : undefined,
   },
-  culprit: /^(?!.*Read with a watch).*creates \/latch\/\S+ \(ephemeral\)/s,
+  culprit: /(\w+) +deleted \/latch\/[^]*\1 +created \/latch\/\S+ \(ephemeral/,
 };
 
 /** Leads for a while, and then lets the next one lead. */
@@ -145,7 +145,7 @@ const vanishedLeader: Recipe = {
         await sleep(1000 * Math.random());
       }),
   }),
-  culprit: /alice deleted (\/leader\/\S+)\..*\n.*bob's getData \1 got NONODE/,
+  culprit: /alice +deleted (\/leader\/\S+) [^]*bob +got NONODE from getData \1/,
 };
 
 /** Returns the function that closes the latch. */
@@ -179,7 +179,7 @@ const closedEarly: Recipe = {
         await sleep('2s');
       }),
   }),
-  culprit: /bob created the ephemeral \/leader\/\S+, while \/leader\/\S+ was still there/,
+  culprit: /bob +created (\/leader\/\S+) [^]*bob +created \/leader\/[^]*bob +got OK .* from exists \1/,
 };
 
 export const ELECTION_BUGS: readonly Recipe[] = [

@@ -60,10 +60,10 @@ export const pausedHolder: Recipe = {
     });
     return { alice: writer, bob: writer };
   },
-  culprit: /\/lock\/\S+ was deleted with the \w+ session of (\w+)\.[^]*?\1 used the token/,
+  culprit: /(\w+) +lost the ephemeral \/lock\/[^]*\1 +used fencing token/,
 };
 
-const LOST_CREATE = /\w+ created the ephemeral \/lock\S+, but the answer was lost/;
+const LOST_CREATE = /created \/lock\S+ \(ephemeral, sequential\), but never got the answer/;
 
 const repeatedCreate: Recipe = {
   name: 'CURATOR-45',
@@ -118,7 +118,7 @@ const timedOut: Recipe = {
     'one place each': (reports) =>
       Number(reports.at(-1)?.value) > 1 ? 'a session is in the queue twice' : undefined,
   },
-  culprit: /created the ephemeral \/lock\S+, while \/lock\S+ was still there/,
+  culprit: /(\w+) +created \/lock\/[^]*\1 +created \/lock\/[^]*\1 +reported places: 2/,
 };
 
 const cleanedParent: Recipe = {
@@ -136,7 +136,7 @@ const cleanedParent: Recipe = {
       await sleep(1000 + 20 * Math.random());
     }),
   ),
-  culprit: /\w+ deleted \/lock\/a\..*\n.*\w+'s create \/lock\/a\/\S+ got NONODE/,
+  culprit: /deleted \/lock\/a .*\n.*got NONODE from create \/lock\/a\//,
 };
 
 const oneZnode: Recipe = {
@@ -164,7 +164,7 @@ const oneZnode: Recipe = {
       }),
   ),
   culprit:
-    /(\w+) created the ephemeral \/lock(, but the answer was lost|\.[^]*?\1's delete \/lock got CONNECTIONLOSS)/,
+    /(\w+) +created \/lock \(ephemeral\)(, but never got the answer|[^]*\1 +got CONNECTIONLOSS from delete \/lock)/,
 };
 
 const failedRelease: Recipe = {
@@ -177,7 +177,7 @@ const failedRelease: Recipe = {
       await (version === 'wrong' ? zk.delete_(path, -1) : remove(zk, path));
     }),
   ),
-  culprit: /\w+'s delete \/lock\S+ got CONNECTIONLOSS, and took no effect/,
+  culprit: /got CONNECTIONLOSS from delete \/lock\S+, which committed no change/,
 };
 
 /** A semaphore with one lease. */
@@ -197,7 +197,7 @@ const orphanedLease: Recipe = {
       await remove(zk, `/lock/${mine}`);
     }),
   ),
-  culprit: /\w+'s getChildren \/lock got CONNECTIONLOSS.*\n.*was still there/,
+  culprit: /(\w+) +got CONNECTIONLOSS from getChildren \/lock[^]*\1 +created \/lock\//,
 };
 
 const byName: Blocker = (places, mine) => places.toSorted().findLast((name) => name < mine);
@@ -213,7 +213,7 @@ const sortedByName: Recipe = {
       await remove(zk, `/lock/${mine}`);
     }),
   ),
-  culprit: /\w+ entered `work`, although \/lock\/\S+ was still ahead of it/,
+  culprit: /(\w+) +got \[\S+, \S+\] from getChildren \/lock.*\n.*\1 +entered `work`/,
 };
 
 const sharing = (prefix: string, blockerOf: Blocker): ClientFunction =>
@@ -241,7 +241,7 @@ const laterWriter: Recipe = {
     bob: sharing('write-', predecessor),
   }),
   culprit:
-    /Each of the two waits[^]*alice has waited .* for its watch on \/lock\/write-.*\n.*bob has waited .* for its watch on \/lock\/read-/,
+    /alice has waited .* for its watch on \/lock\/write-.*\n.*bob has waited .* for its watch on \/lock\/read-/,
 };
 
 export const LOCK_BUGS: readonly Recipe[] = [

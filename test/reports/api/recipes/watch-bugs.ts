@@ -107,7 +107,7 @@ const registry: Recipe = {
     bob: (first) => eachSession(first, (zk) => inBackground(register(givingUp(zk), version))),
   }),
   culprit:
-    /bob's create \/provider got NODEEXISTS[^]*?\/provider was deleted with the expired session of bob/,
+    /bob#2 +got NODEEXISTS from create \/provider[^]*bob#1 +lost the ephemeral \/provider when its session expired/,
 };
 
 async function register(zk: ZooKeeper, version: Version): Promise<void> {
@@ -144,7 +144,8 @@ const queue: Recipe = {
         if (zk === first || version === 'right') inBackground(ensure(zk, '/queue').then(consume));
       }),
   }),
-  culprit: /bob set a watch with getChildren \/queue[^]*?Watches end with their session/,
+  culprit:
+    /bob#1 +got \[\] from getChildren \/queue, which set a child watch[^]*bob#1 +was told that .* expired/,
 };
 
 /** Enters a barrier for two. */
@@ -183,7 +184,7 @@ const barrier: Recipe = {
         ? 'one has passed alone'
         : undefined,
   },
-  culprit: /alice got the state Disconnected, and went on, although its watch had not fired/,
+  culprit: /alice +was disconnected.*\n.*alice +reported passes/,
 };
 
 export const WATCH_BUGS: readonly Recipe[] = [
@@ -191,19 +192,19 @@ export const WATCH_BUGS: readonly Recipe[] = [
     'missed change',
     overwriting,
     'only watches in a new session',
-    /alice set \/config.*\n.*bob's exists \/config .*did not read the data/,
+    /alice +set \/config to 'c'[^]*bob#2 +got OK \(version 3\) from exists \/config/,
   ),
   configuration(
     'kazoo #58',
     replacing,
     'remembers a deleted znode',
-    /The watch of bob fired: NodeCreated \/config[^]*?bob had not set its watch on \/config again/,
+    /bob +got the watch event NodeCreated \/config(?![^]*bob +got)[^]*created \/config with 'c'/,
   ),
   configuration(
     'Curator 127efd5e',
     replacing,
     'compares versions',
-    /'b' \(version 0\)[^]*?alice +deletes \/config[^]*?bob +getData \/config → 'c' \(version 0\)/,
+    /'b' \(version 0\)[^]*?alice#2 +deleted \/config[^]*?bob +got 'c' \(version 0\) from getData \/config/,
   ),
   registry,
   queue,
