@@ -1,5 +1,3 @@
-import type { EventType, RequestBody } from '../../../protocol/client-packets.ts';
-import { isSessionOver } from '../../../protocol/client-events.ts';
 import { ErrorCode } from '../../../protocol/errors.ts';
 import type { Contradiction } from '../../judge/checkers/checker.ts';
 import { parentOf } from '../../judge/checkers/state/model/argument-rules.ts';
@@ -7,25 +5,23 @@ import { userMessage } from '../../judge/checkers/user-code/messages.ts';
 import { pathsNamedIn } from '../../judge/checkers/user-code/named-paths.ts';
 import { wordsFor } from '../../judge/checkers/words.ts';
 import { typedLinesOf, withEvidence, wordedEvidence } from '../../judge/harm/evidence-lines.ts';
-import { clockTime, fromMs, type Micros } from '../../kernel/time.ts';
+import { fromMs } from '../../kernel/time.ts';
 import type { Cause } from '../../model/catalogues/causes.ts';
 import { definitionOf } from '../../model/catalogues/fault-kinds.ts';
-import { isOfTracker, SETUP_MAIN } from '../../model/plan/java-clients.ts';
-import type { RunPlan } from '../../model/plan/plan.ts';
+import { isOfTracker } from '../../model/plan/java-clients.ts';
 import { WRITER_NAME } from '../../model/plan/test-data.ts';
 import type { CheckStory } from '../../model/trace/chain.ts';
-import { clientIndex, ENVIRONMENT, type Party, type PartyNames } from '../../model/trace/party.ts';
+import { clientIndex, ENVIRONMENT } from '../../model/trace/party.ts';
 import type { PromiseResult } from '../../model/trace/result.ts';
 import { faultsIn } from '../chains/faults.ts';
-import { callText, few } from '../../model/trace/call-words.ts';
-import { setsWatch } from '../facts/fact-text.ts';
 import type { RunHistory } from '../history.ts';
 import type { Broken } from '../stories/breach.ts';
+import { awaitedBy, missingRestart } from './awaited.ts';
 import { isOfFake, tellingCalls } from './fake-calls.ts';
 import { bestSteps, placeOf, repetitionsIn, sessionNumbersIn, SHOWN_STEPS, stepOf } from './history-steps.ts';
 import { judgedCalls } from './judged-calls.ts';
 import { byRelevance, type Focus, wordsIn } from './relevance.ts';
-import type { ClientCall, HistoryFact } from './znode-history.ts';
+import type { HistoryFact } from './znode-history.ts';
 
 /** A result keeps at most this many steps for `--verbose`, because campaigns store it for each failure. */
 const KEPT_STEPS = 300;
@@ -36,13 +32,6 @@ const MAX_WAITING = 8;
 
 /** The checks that fail if a client waits too long. For these, it also matters what the other clients wait for. */
 const CHECKS_OF_PROGRESS = ['code-progresses', 'deadlines-met'];
-
-/** The history of a run up to the moment at which a check failed. */
-interface Past {
-  readonly facts: readonly HistoryFact[];
-  readonly until: Micros;
-  readonly nameOf: PartyNames;
-}
 
 /** What the clients did before a check failed, with each step ranked by its relevance to that check. */
 export function historyOfCheck(history: RunHistory, { promise, contradiction }: Broken): CheckStory {
@@ -155,18 +144,6 @@ function isStep(facts: readonly HistoryFact[], index: number, faults: ReadonlyMa
   }
 }
 
-/** Says so if the client's code exited with an error, and the scenario has no supervisor that would restart it. */
-function missingRestart(party: Party, plan: RunPlan, { facts, nameOf }: Past): readonly string[] {
-  const { restartAfterExitMs, java } = plan.clients[clientIndex(party)] ?? {};
-  if (restartAfterExitMs !== undefined || java?.main === SETUP_MAIN) return [];
-  const last = facts.findLast(
-    (fact) =>
-      fact.party === party && fact.kind === 'event' && ['crashed', 'started'].includes(fact.event.type),
-  );
-  if (last?.kind !== 'event' || last.event.type !== 'crashed' || last.event.isAbnormal !== true) return [];
-  return [`${nameOf(party)} had been down since ${clockTime(last.at)}, and has no \`restartAfterExit\``];
-}
-
 /** Moves the lines on what clients wait for from the evidence to the history, and drops those of bystanders. */
 export function withWaitsInHistory(promise: PromiseResult): PromiseResult {
   const { story } = promise;
@@ -196,61 +173,3 @@ function isOfZabsim(fact: HistoryFact, { plan, nameOf }: RunHistory): boolean {
 
 /** The parent of the znode, because a recipe uses siblings too. For a child of the root, the znode itself. */
 const folderOf = (path: string): string => (parentOf(path) === '/' ? path : parentOf(path));
-
-/** The answers and watch events that a client without user code still awaited. Checkers describe the other clients. */
-function awaitedBy(
-  party: Party,
-  calls: readonly ClientCall[],
-  { facts, until, nameOf }: Past,
-): readonly string[] {
-  const text = ({ body, invokedAt }: ClientCall): string => `${callText(body)} since ${clockTime(invokedAt)}`;
-  const open = calls.filter(
-    (call) => call.party === party && call.invokedAt <= until && (call.endedAt ?? Infinity) > until,
-  );
-  const watches = watchesAfter(facts.filter((fact) => fact.party === party));
-  const awaited = [
-    ...open.map((call) => `the answer to ${text(call)}`),
-    ...watches.map((call) => `the watch of ${text(call)}`),
-  ];
-  return awaited.length === 0 ? [] : [`${nameOf(party)} awaits ${few(awaited)}`];
-}
-
-/** The calls of one client whose watches have neither fired nor ended, newest first. */
-function watchesAfter(facts: readonly HistoryFact[]): readonly ClientCall[] {
-  const watches = new Map<string, Map<number, ClientCall>>();
-  for (const fact of facts) {
-    const ofPath = watches.getOrInsertComputed(fact.paths[0] ?? '', () => new Map<number, ClientCall>());
-    if (fact.kind === 'outcome') {
-      const { body, answer } = fact.call;
-      if (setsWatch(fact.call)) ofPath.set(watcherTypeOf(body), fact.call);
-      if (body.op !== 'removeWatches' || answer?.err !== 0) continue;
-      if (body.type === ANY) ofPath.clear();
-      else ofPath.delete(body.type);
-    } else if (fact.kind === 'event') {
-      const { event } = fact;
-      if (event.type === 'watchEvent') for (const type of FIRED[event.eventType]) ofPath.delete(type);
-      if (event.type === 'crashed' || (event.type === 'keeperState' && isSessionOver(event.state)))
-        watches.clear();
-    }
-  }
-  return [...watches.values()]
-    .flatMap((ofPath) => [...ofPath.values()])
-    .sort((a, b) => b.invokedAt - a.invokedAt);
-}
-
-/** The codes of Watcher.WatcherType. The recursive type follows the persistent one, as in AddWatchMode. */
-const CHILDREN = 1;
-const DATA = 2;
-const ANY = 3;
-const PERSISTENT = 4;
-
-const watcherTypeOf = (body: RequestBody): number =>
-  body.op === 'addWatch' ? PERSISTENT + body.mode : body.op.startsWith('getChildren') ? CHILDREN : DATA;
-
-/** The types of watches that each event fires. Mirrors ZKWatchManager.materialize. */
-const FIRED: Readonly<Record<EventType, readonly number[]>> = {
-  NodeCreated: [DATA],
-  NodeDataChanged: [DATA],
-  NodeChildrenChanged: [CHILDREN],
-  NodeDeleted: [DATA, CHILDREN],
-};

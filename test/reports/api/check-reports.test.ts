@@ -21,14 +21,21 @@ interface Setting extends Omit<SimulateCodeOptions, 'clients'> {
   readonly others?: object;
 }
 
-function run(
+async function run(
   clients: Record<string, ClientFunction>,
   { znodes, timeline, others, ...options }: Setting = {},
 ) {
   const own = Object.fromEntries(Object.keys(clients).map((name) => [name, { session: '4s' }]));
   const ensemble = { servers: 3, tickTime: '500ms' };
   const scenario = { ensemble, duration: '20s', clients: { ...own, ...others }, znodes, timeline };
-  return simulate(planOf(JSON.stringify(scenario)), { seed: 1, controls: false, clients, ...options });
+  const result = await simulate(planOf(JSON.stringify(scenario)), {
+    seed: 1,
+    controls: false,
+    clients,
+    ...options,
+  });
+  expect(result.promises.filter(({ kept }) => !kept)).not.toEqual([]);
+  return result;
 }
 
 const reportOf = async (...given: Parameters<typeof run>): Promise<string> =>
@@ -76,7 +83,7 @@ describe('`Where`', () => {
     const report = await reportOf({ ann: member, ben: member, cy: member }, { znodes: { '/barrier': '' } });
     expect(whereIn(report)).toBe("within('8s', 'passed');");
     expect(report).toMatch(/cy +got \[\w+, \w+, \w+\] from getChildren \/barrier, \d+ times until/);
-    expect(report).not.toContain('would');
+    expect(report).not.toContain('would end');
   });
 
   it('is the line that threw, and the session that expires afterwards is not mentioned', async () => {
@@ -160,7 +167,7 @@ describe('the history', () => {
     expect(report).toMatch(
       /ann was cut off[^]*ann +lost the ephemeral[^]*ann +exited with an error · line \d+\n/,
     );
-    expect(report).not.toMatch(/ann +reached the end/);
+    expect(report).not.toMatch(/ann +finished/);
   });
 
   it('has the creates and lists of a lock that is downgraded in the wrong place', async () => {
@@ -202,7 +209,7 @@ describe('the history', () => {
       },
     );
     expect(report).toMatch(/cache +got 'v1'[^]*admin +set \/config to 'v2'[^]*cache +got OK \(version 2\)/);
-    expect(report).not.toMatch(/Where|nothing more to do/);
+    expect(report).not.toMatch(/^ +Where|nothing more to do/m);
   });
 
   const beating: ClientFunction = async (zk, { name, sleep }) => {
@@ -216,7 +223,9 @@ describe('the history', () => {
   };
   const withLostAnswer: Setting = {
     znodes: { '/total': '0', '/seen': '' },
-    timeline: [{ when: { event: 'proposed', path: '/total', since: '2s' }, disconnect: ['ann', 'all'] }],
+    timeline: [
+      { when: { event: 'proposed', with: { path: '/total' }, since: '2s' }, disconnect: ['ann', 'all'] },
+    ],
     endChecks: { small: () => 'the total is wrong' },
   };
 

@@ -60,7 +60,9 @@ describe('check', () => {
     };
     const endChecks: Record<string, EndCheck> = { said: (reports) => reports.length > 0 };
     const warnings = await warningsOf(() => check({ alice }, { ...FEW, endChecks }));
-    expect(warnings).toEqual([expect.stringContaining('no check failed with vanished ephemerals')]);
+    expect(warnings).toEqual([
+      expect.stringMatching(/no check failed with vanished ephemerals.*add an end check that they exist/),
+    ]);
   });
 
   it('holds the runs against the expectations of a scenario', async () => {

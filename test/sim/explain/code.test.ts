@@ -1,11 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { type ClientFunction, constants, simulate } from '../../../reports/api/index.ts';
-import { chainOfCheck } from '../../../sim/explain/code/code.ts';
-import { RunHistory } from '../../../sim/explain/history.ts';
-import { Recording } from '../../../sim/explain/recording.ts';
-import { micros } from '../../../sim/kernel/time.ts';
-import { Simulation } from '../../../sim/run/simulation.ts';
-import { clientParty } from '../../../sim/model/trace/party.ts';
+import { shownSteps } from '../../support/sim/check-history.ts';
 import { HEAD, planOf } from '../../support/scenarios/scenario-text.ts';
 
 const LOST_REQUEST = '[{ at: 3s, hold: [alice, all], for: 2s }, { at: 4900ms, disconnect: [alice, all] }]';
@@ -13,7 +8,7 @@ const idle: ClientFunction = (_zk, { sleep }) => sleep(1);
 
 type Checks = Record<string, () => string>;
 
-/** The first broken check, with its chain as one text. */
+/** The first broken check, with the steps of its report as one text. */
 async function failureOf(
   clients: Record<string, ClientFunction>,
   timeline = '[]',
@@ -21,12 +16,11 @@ async function failureOf(
 ) {
   const plan = planOf(`${HEAD}  tickTime: 500ms\nclients: { alice: {}, bob: {} }\ntimeline: ${timeline}`);
   const { promises } = await simulate(plan, { seed: 1, clients, checks });
-  const { chain, evidence, message } = promises.find(({ kept }) => !kept) ?? {};
-  const parts = chain === undefined ? [] : [...chain.links, ...chain.rules, ...chain.remedies];
-  return { why: parts.map(({ text }) => text).join(' '), evidence: evidence?.join('\n'), message };
+  const broken = promises.find(({ kept }) => !kept);
+  return { steps: shownSteps(broken), evidence: broken?.evidence?.join('\n'), message: broken?.message };
 }
 
-it('a create that meets the leftover of a failed delete has its rule, and no blind retry as its remedy', async () => {
+it('the history shows the failed delete whose leftover a later create meets', async () => {
   const alice: ClientFunction = async (zk, { sleep }) => {
     await zk.create('/lock', '', constants.ZOO_EPHEMERAL);
     await sleep('3s');
@@ -37,8 +31,8 @@ it('a create that meets the leftover of a failed delete has its rule, and no bli
     await sleep('9s');
     await zk.create('/lock', '', constants.ZOO_EPHEMERAL).catch(() => report('refused'));
   };
-  expect((await failureOf({ alice, bob }, LOST_REQUEST)).why).toMatch(
-    /delete \/lock got CONNECTIONLOSS.*NODEEXISTS.*lives as long as its session.*look at ephemeralOwner/,
+  expect((await failureOf({ alice, bob }, LOST_REQUEST)).steps).toMatch(
+    /alice created \/lock.*alice got CONNECTIONLOSS from delete \/lock.*bob got NODEEXISTS/,
   );
 });
 
@@ -57,23 +51,23 @@ it('a read that has lost its connection is told with the change that its watch w
     clients: { alice, bob },
     endChecks: { own: () => '/a is stale' },
   });
-  expect(promises.find(({ kept }) => !kept)?.chain?.rules.map(({ id }) => id)).toContain(
-    'failedReadSetsNoWatch',
+  expect(shownSteps(promises.find(({ kept }) => !kept))).toMatch(
+    /alice got CONNECTIONLOSS from getData \/a, which set no watch.*bob set \/a to 'new'/,
   );
 });
 
-it('a holder that is told within its overlap, and stays, has ignored the warning', async () => {
+it('the history shows that a holder was told of its expiry before the next one entered', async () => {
   const holds: ClientFunction = async (zk, { name, sleep, enter }) => {
     if (name === 'bob') await sleep('5s');
     await zk.create('/lock', '', constants.ZOO_EPHEMERAL);
     enter('lock', { overlap: '4s' });
     await sleep('20s');
   };
-  const { why } = await failureOf({ alice: holds, bob: holds }, '[{ at: 4s, expire: alice }]');
-  expect(why).toMatch(/alice was told that .*, but went on.*Stop the work/);
+  const { steps } = await failureOf({ alice: holds, bob: holds }, '[{ at: 4s, expire: alice }]');
+  expect(steps).toMatch(/alice entered `lock`.*alice was told that .* expired.*bob entered `lock`/);
 });
 
-it('an error that a listener of the connection throws is not blamed on a lock that was lost before', async () => {
+it('an error that a listener of the connection throws follows the change of the session', async () => {
   const alice: ClientFunction = async (zk, { sleep, enter }) => {
     await zk.create('/lock', '', constants.ZOO_EPHEMERAL);
     enter('lock');
@@ -82,18 +76,19 @@ it('an error that a listener of the connection throws is not blamed on a lock th
     });
     await sleep('30s');
   };
-  const { why } = await failureOf({ alice, bob: idle }, '[{ at: 2s, isolate: alice, for: 12s }]');
-  expect(why).toMatch(/alice was cut off.*alice got the state Expired\. alice threw that error at once/);
-  expect(why).not.toContain('went on');
+  const { steps } = await failureOf({ alice, bob: idle }, '[{ at: 2s, isolate: alice, for: 12s }]');
+  expect(steps).toMatch(/alice was cut off.*alice was told that .* expired \| alice .*Error: no handler$/);
 });
 
-it('a client that sleeps past `alwaysWithin` is not told that a request has held it up', async () => {
+it('a client that sleeps past `alwaysWithin` has only that deadline in its history', async () => {
   const alice: ClientFunction = async (_zk, { sleep, alwaysWithin }) => {
     await sleep('2s');
     alwaysWithin('1s', 'done');
     await sleep('2s');
   };
-  expect((await failureOf({ alice, bob: idle })).why).toBe('alice had 1.000 s to reach `done`.');
+  expect((await failureOf({ alice, bob: idle })).steps).toMatch(
+    /^bob finished .* \| alice expected `done` within 1s[^|]*$/,
+  );
 });
 
 it('a client that breaks a check while its code runs does not wait', async () => {
@@ -107,13 +102,13 @@ it('a client that breaks a check while its code runs does not wait', async () =>
   expect(evidence).not.toContain('alice has waited');
 });
 
-it('a CONNECTIONLOSS that rejects the client function is named as not caught', async () => {
+it('a CONNECTIONLOSS that rejects the client function comes before the error in the history', async () => {
   const alice: ClientFunction = async (zk, { sleep }) => {
     await sleep('3s');
     await zk.get_children('/', false);
   };
-  expect((await failureOf({ alice, bob: idle }, LOST_REQUEST)).why).toMatch(
-    /got CONNECTIONLOSS\. alice did not catch that error.*Handle CONNECTIONLOSS/,
+  expect((await failureOf({ alice, bob: idle }, LOST_REQUEST)).steps).toMatch(
+    /alice got CONNECTIONLOSS from getChildren \/.*ZooKeeperError: -4 connection loss$/,
   );
 });
 
@@ -126,10 +121,10 @@ it('a client that waits for ever after the end of its session has thrown nothing
       await sleep('1s');
     }
   };
-  const { why, message } = await failureOf({ alice, bob: idle }, CUT_OFF);
+  const { steps, message } = await failureOf({ alice, bob: idle }, CUT_OFF);
   expect(message).toBe('alice waits for ever: its session has ended, and nothing else can wake its code');
-  expect(why).toMatch(/expired the session of alice.*alice waited for a promise that no request/);
-  expect(why).not.toMatch(/threw|answers every request/);
+  expect(steps).toMatch(/alice was cut off.*expired.*alice wait\w+ for ?ever/);
+  expect(steps).not.toMatch(/threw|failed with/);
 });
 
 const NATIVE_PROMISE = Promise;
@@ -148,7 +143,7 @@ it('a sleep is not called forgotten because a library has replaced the global Pr
   expect((await failureOf({ alice, bob: idle })).evidence).not.toContain('`await` missing');
 });
 
-it('a watch that was not set again is named with its path', async () => {
+it('the history shows the write that came after a watch had fired', async () => {
   const alice: ClientFunction = async (zk, { sleep, report }) => {
     await zk.create('/a', '', 0);
     await zk.w_get('/a', () => undefined);
@@ -159,40 +154,15 @@ it('a watch that was not set again is named with its path', async () => {
     await sleep('2s');
     for (const data of ['x', 'y']) await zk.set('/a', data, -1);
   };
-  expect((await failureOf({ alice, bob })).why).toContain('alice had not set its watch on /a again.');
+  expect((await failureOf({ alice, bob })).steps).toMatch(
+    /alice got the watch event NodeDataChanged \/a.*bob set \/a to 'y'/,
+  );
 });
 
-describe('a program whose sessions are not known', () => {
-  const plan = planOf(`${HEAD}clients:
-  client-1: { session: 4s, does: [{ at: 3s, create: /old, data: pg10, ephemeral: true }] }
-  client-2: { session: 4s, does: [{ at: 4s, create: /leader, data: pg1, ephemeral: true }] }
-timeline: [{ at: 7s, crash: client-1 }, { at: 7s, crash: client-2 }]`);
-
-  it.for([
-    ['pg1', /pg1 entered `work`\. It is probably client-2, whose znode has its name\./],
-    ['other', /^$/],
-  ] as const)('is matched with a client only by the name in its znode: %s', ([client, sentence]) => {
-    const tape = [{ input: { kind: 'say', client } }] as never;
-    const recorder = new Recording({ ...plan, tape });
-    const simulation = new Simulation(plan, '1', { sinks: [recorder], checkers: false });
-    const [party, until] = [clientParty(3), 15e6];
-    simulation.advanceTo(micros(6e6));
-    recorder.onEvent(micros(6e6), party, { type: 'entered', section: 'work', overlapMs: 0 });
-    simulation.advanceTo(micros(until));
-    const { injections } = simulation.cluster.faults;
-    const run = { outages: [], readOutages: [], injections, endedAt: micros(until), stepOf: () => undefined };
-    const { links } = chainOfCheck(new RunHistory(recorder, run), 'mutual-exclusion', {
-      until: micros(until),
-      parties: [party],
-    });
-    expect(links.map(({ text }) => text).join(' ')).toMatch(sentence);
-  });
-});
-
-describe('the chain of a check', () => {
+describe('the history of a check', () => {
   const { ZOO_CHANGED_EVENT, ZOO_CHILD_EVENT, ZOO_EPHEMERAL } = constants;
 
-  it('has the doubled watchers of its znode, and not the unread event of another one', async () => {
+  it('has each read that added a watcher to the znode', async () => {
     const alice: ClientFunction = async (zk, { once, sleep }) => {
       const follow = (path: string): void =>
         void zk.w_get(path, (type) => {
@@ -216,9 +186,8 @@ describe('the chain of a check', () => {
         await step();
       }
     };
-    const { why } = await failureOf({ alice, bob }, '[]', {});
-    expect(why).toMatch(/getData \/hall once more.*3 watchers.*only if you have none there/);
-    expect(why).not.toContain('attic');
+    const { steps } = await failureOf({ alice, bob }, '[]', {});
+    expect(steps).toMatch(/(?:getData \/hall, which set a data watch.*){3}bob set \/hall/);
   });
 
   it('names the error of a closing client as the code got it', async () => {
@@ -227,9 +196,8 @@ describe('the chain of a check', () => {
       zk.close();
       await read;
     };
-    const { why } = await failureOf({ alice, bob: idle });
-    expect(why).toMatch(/alice closed its client.*got -116 \(zookeeper is closing\).*Send no request once/);
-    expect(why).not.toContain('CONNECTIONLOSS');
+    const { steps } = await failureOf({ alice, bob: idle });
+    expect(steps).toMatch(/alice .*ZooKeeperError: -116 zookeeper is closing$/);
   });
 
   it('has the read that showed a new session the ephemeral of the old one', async () => {
@@ -238,11 +206,12 @@ describe('the chain of a check', () => {
       await sleep('12s');
       if (!(await zk.pathExists('/me', false))) report('gone');
     };
-    const { why } = await failureOf(
+    const { steps } = await failureOf(
       { alice, bob: idle },
       '[{ at: 3s, crash: alice, power: lost, restartAfter: 1s }]',
     );
-    expect(why).toMatch(/exists \/me succeeded, in a new session\. The znode still belonged to the old one/);
-    expect(why).not.toMatch(/had not been told|again in each new session/);
+    expect(steps).toMatch(
+      /alice#1 created \/me.*alice#2 got OK .* from exists \/me.*alice#1 lost the ephemeral \/me/,
+    );
   });
 });

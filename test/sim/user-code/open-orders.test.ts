@@ -1,6 +1,7 @@
 /** Code must not rely on an order that ZooKeeper leaves open. */
 import { expect, it } from 'vitest';
 import { check, type ClientFunction, constants, simulate } from '../../../reports/api/index.ts';
+import { shownSteps } from '../../support/sim/check-history.ts';
 import { planOf } from '../../support/scenarios/scenario-text.ts';
 
 const SCENARIO = `ensemble: { servers: 3, tickTime: 500ms }
@@ -20,8 +21,8 @@ it('a lock that takes the first child without sorting fails, and the report has 
     await worker(zk, context);
   };
   const { promises } = await simulate(planOf(SCENARIO), { seed: 1, clients: { ann: worker, ben } });
-  const links = promises.find(({ name }) => name === 'mutual-exclusion')?.chain?.links ?? [];
-  expect(links.map(({ text }) => text).join()).toContain('returned [n-0000000001, n-0000000000]');
+  const steps = shownSteps(promises.find(({ name }) => name === 'mutual-exclusion'));
+  expect(steps).toContain('got [n-0000000001, n-0000000000] from getChildren /lock');
 });
 
 /** The real order of these names happens to be sorted. */
@@ -47,7 +48,7 @@ const search = (sorts: boolean): Promise<unknown> =>
 
 it('a search finds code that is right only in the real order, and needs no other fault for it', async () => {
   await expect(search(false)).rejects.toThrow(
-    /Counterexample: \[at 0s, all servers began to list znodes in another order\]/,
+    /Steps .*\n.*(?:shuffleLists|order).*\n(?: +[\d.]+ s {2}(?:ann|ben) .*\n)+ {2}saved/,
   );
 });
 

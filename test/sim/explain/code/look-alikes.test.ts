@@ -1,6 +1,7 @@
-/** Each mistake in users' code has a twin that looks alike and is right. A broken check must blame only the mistake. */
+/** Each mistake in users' code has a twin that looks alike and is right. The history must tell the two apart. */
 import { expect, it } from 'vitest';
 import { type ClientFunction, constants, simulate } from '../../../../reports/api/index.ts';
+import { shownSteps } from '../../../support/sim/check-history.ts';
 import { HEAD, planOf } from '../../../support/scenarios/scenario-text.ts';
 
 const { ZOO_EPHEMERAL } = constants;
@@ -13,7 +14,7 @@ interface Case {
   readonly fails?: string;
 }
 
-async function whyOf({ alice, bob = (_zk, { sleep }) => sleep(1), timeline = '[]', fails }: Case) {
+async function stepsOf({ alice, bob = (_zk, { sleep }) => sleep(1), timeline = '[]', fails }: Case) {
   const znodes = "znodes: { /a: old, /a/x: '', /b: '' }";
   const plan = planOf(
     `${HEAD}  tickTime: 500ms\n${znodes}\nclients: { alice: {}, bob: {} }\ntimeline: ${timeline}`,
@@ -22,8 +23,7 @@ async function whyOf({ alice, bob = (_zk, { sleep }) => sleep(1), timeline = '[]
   const { promises } = await simulate(plan, { seed: 1, clients: { alice, bob }, endChecks });
   const broken = promises.find(({ kept }) => !kept);
   expect(broken).toBeDefined();
-  const { links = [], rules = [], remedies = [] } = broken?.chain ?? {};
-  return [...links, ...rules, ...remedies].map(({ text }) => text).join(' ');
+  return shownSteps(broken);
 }
 
 const registers = (names: (life: number) => readonly string[]): Case => ({
@@ -39,7 +39,9 @@ const registers = (names: (life: number) => readonly string[]): Case => ({
 const registersAgain = (onReconnect: boolean): Case => ({
   alice: async (zk, { sleep }) => {
     await zk.create('/b/me', '', ZOO_EPHEMERAL);
-    await (onReconnect ? new Promise((resolve) => zk.on('connect', resolve)) : sleep('9s'));
+    await (onReconnect
+      ? new Promise((resolve) => zk.on('connect', resolve))
+      : sleep('9s').then(() => zk.get('/b', false)));
     await zk.delete_('/b/me', -1);
     await zk.create('/b/me', '', ZOO_EPHEMERAL);
     await sleep('30s');
@@ -119,37 +121,37 @@ const readsTwice = (usesVersion: boolean): Case => ({
 
 it.each([
   [
-    'a persistent registration, but not one of several jobs',
+    'a registration and one of several jobs',
     [registers((life) => [`n${life}`]), registers((life) => [`n${life}`, `m${life}`])],
-    /not as an ephemeral/,
+    /alice#1 created \/b\/n0 \| alice crashed/,
   ],
   [
-    'a new registration at each reconnection, but not a later one',
+    'a new registration at a reconnection and a later one',
     [true, false].map(registersAgain),
-    /still belonged to that session/,
+    /alice connected to .* \| alice deleted \/b\/me/,
   ],
   [
-    'replacing the ephemeral of another client, but not setting it',
+    'replacing the ephemeral of another client and setting it',
     [true, false].map(changesEntry),
-    /although it belonged to alice/,
+    /alice created \/b\/me .*bob deleted \/b\/me/,
   ],
   [
-    'a kept lock, but not one in use',
+    'a kept lock and one in use',
     [false, true].map(keepsLock),
-    /in no section, but had not deleted \/lock/,
+    /alice created \/lock .*alice left `work`/,
   ],
-  ['an old list, but not a fresh one', [false, true].map(pollsChild), /had not listed \/a anew/],
+  ['an old list and a fresh one', [false, true].map(pollsChild), /bob deleted \/a\/x(?!.*getChildren)/],
   [
-    'an unused result of a watch, but not a used one',
+    'an unused result of a watch and a used one',
     [false, true].map(watchesLater),
-    /reported nothing after this answer/,
+    /alice got 'new' .* which set a data watch$/,
   ],
   [
-    'a version that begins again, but only if the code uses it',
+    'code that uses a version that began again and code that doesn't',
     [true, false].map(readsTwice),
-    /czxid or mzxid/,
+    /bob deleted \/a\/x.*\(version 0\).*alice reported seen: 0/,
   ],
-])('a chain blames %s', async (_name, cases, blame) => {
-  const whys = await Promise.all(cases.map(whyOf));
-  expect(whys).toEqual([expect.stringMatching(blame), expect.not.stringMatching(blame)]);
+])('the history tells apart %s', async (_name, cases, sign) => {
+  const histories = await Promise.all(cases.map(stepsOf));
+  expect(histories).toEqual([expect.stringMatching(sign), expect.not.stringMatching(sign)]);
 });

@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest';
 import { drawSwarm } from '../../../../scenarios/fuzz/swarm.ts';
+import { awaitedBy } from '../../../../sim/explain/code/awaited.ts';
 import { micros } from '../../../../sim/kernel/time.ts';
+import { clientParty } from '../../../../sim/model/trace/party.ts';
 import type { RunPlan } from '../../../../sim/model/plan/plan.ts';
 import { runSimulation } from '../../../../sim/run/simulation.ts';
-import { historyOfCheck } from '../../../../sim/explain/code/check-history.ts';
 import { ZnodeHistory } from '../../../../sim/explain/code/znode-history.ts';
 import { historyOfPath } from '../../../../sim/explain/code/history-steps.ts';
 import { HEAD, planOf } from '../../../support/scenarios/scenario-text.ts';
@@ -13,8 +14,6 @@ function historyOf(plan: RunPlan, seed = '1'): ZnodeHistory {
   runSimulation(plan, seed, { sinks: [history], checkers: false });
   return history;
 }
-
-const NO_CHAIN = { atMs: 0, links: [], rules: [], remedies: [] };
 
 const LOST_LOCK = planOf(`${HEAD}clients:
   alice: { session: 4s, does: [{ at: 5s, create: /lock, ephemeral: true }] }
@@ -38,16 +37,19 @@ it('a znode history has the write of a client that crashed, the watch, and the e
   ]);
 });
 
-it('a client awaits an answer until it comes, and a watch until it fires', () => {
-  const history = historyOf(LOST_LOCK);
-  expect(
-    [7_000_100, 8e6, 15e6].map((until) => historyOfCheck(history, { until: micros(until) }, NO_CHAIN).awaits),
-  ).toEqual([
-    ['bob awaits the answer to exists /lock since 7.000 s'],
-    ['bob awaits the watch of exists /lock since 7.000 s'],
-    [],
-  ]);
-});
+it.for([
+  [7000.1, ['bob awaits the answer to exists /lock since 7.000 s']],
+  [8000, ['bob awaits the watch of exists /lock since 7.000 s']],
+  [15_000, []],
+] as const)(
+  'the history of a check that fails at %d ms says what a client without code awaits',
+  ([atMs, awaits]) => {
+    const history = historyOf(LOST_LOCK);
+    const facts = history.facts.filter(({ at }) => at <= atMs * 1000);
+    const past = { facts, until: micros(atMs * 1000), nameOf: history.nameOf };
+    expect(awaitedBy(clientParty(1), history.calls, past)).toEqual(awaits);
+  },
+);
 
 it('in random runs, each change is matched with the operation that asked for it', () => {
   const changes = ['1', '2', '3']
