@@ -68,6 +68,7 @@ export function withChain(
   return {
     ...finding,
     ...steps,
-    why: [...why, ...(finding.why ?? []), ...clues],
+    // For a failed check, the clues begin with the checker's verdict.
+    why: finding.history ? [...clues, ...(finding.why ?? [])] : [...why, ...(finding.why ?? []), ...clues],
   };
 }

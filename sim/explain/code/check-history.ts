@@ -8,7 +8,7 @@ import { typedLinesOf, withEvidence, wordedEvidence } from '../../judge/harm/evi
 import { fromMs } from '../../kernel/time.ts';
 import type { Cause } from '../../model/catalogues/causes.ts';
 import { definitionOf } from '../../model/catalogues/fault-kinds.ts';
-import { isOfTracker } from '../../model/plan/java-clients.ts';
+import { hasJava, isOfTracker } from '../../model/plan/java-clients.ts';
 import { WRITER_NAME } from '../../model/plan/test-data.ts';
 import type { CheckStory } from '../../model/trace/chain.ts';
 import { clientIndex, ENVIRONMENT } from '../../model/trace/party.ts';
@@ -46,8 +46,13 @@ export function historyOfCheck(history: RunHistory, { promise, contradiction }: 
   const past = failing?.at === until ? all.slice(0, all.indexOf(failing) + 1) : all;
   const faults = new Map(faultsIn(history).map(({ index, cause }) => [index, cause]));
   const fakeCalls = tellingCalls(past, parties);
+  // A Java process that sent no request has failed over the messages of other processes, which no znode shows.
+  const hasSent = past.some(({ party, call }) => call !== undefined && parties.includes(party));
+  const isBeyondZnodes = hasJava(plan) && parties.length > 0 && !hasSent;
   const facts = past.filter((fact, index) =>
-    isOfFake(fact) ? fakeCalls.includes(fact) : isStep(past, index, faults),
+    isOfFake(fact)
+      ? fakeCalls.includes(fact)
+      : isStep(past, index, faults) && !(isBeyondZnodes && fact.paths.length > 0),
   );
 
   const { words, paths } = namesIn(promise, contradiction);

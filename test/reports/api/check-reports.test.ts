@@ -224,7 +224,13 @@ describe('the history', () => {
   const withLostAnswer: Setting = {
     znodes: { '/total': '0', '/seen': '' },
     timeline: [
-      { when: { event: 'proposed', with: { path: '/total' }, since: '2s' }, disconnect: ['ann', 'all'] },
+      {
+        when: { event: 'invoked', with: { operation: 'set', path: '/total' } },
+        hold: ['all', 'ann'],
+        oneWay: true,
+        until: 'next',
+      },
+      { then: '100ms', disconnect: ['ann', 'all'] },
     ],
     endChecks: { small: () => 'the total is wrong' },
   };

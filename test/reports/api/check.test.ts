@@ -1,7 +1,7 @@
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import {
   check,
   type CheckOptions,
@@ -63,6 +63,26 @@ describe('check', () => {
     expect(warnings).toEqual([
       expect.stringMatching(/no check failed with vanished ephemerals.*add an end check that they exist/),
     ]);
+  });
+
+  it('tries the usual sabotages after a replayed failure has passed', async () => {
+    const joining =
+      (isFixed: boolean): ClientFunction =>
+      async (zk) => {
+        zk.on('close', () => process.exit(1));
+        while (!(await zk.create('/member-', '', constants.ZOO_EPHEMERAL_SEQUENTIAL).catch(() => false))) {
+          if (!isFixed) return;
+          await zk.create('/retry-', '', constants.ZOO_SEQUENCE).catch(() => undefined);
+        }
+      };
+    const options = { seed: 1, endChecks: { listed }, verbose: true };
+    const stderr = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+    onTestFinished(() => void (stderr.mockRestore(), vi.unstubAllEnvs()));
+    vi.stubEnv('ZABSIM_REGRESSIONS', '0');
+    const report = await check({ alice: joining(false) }, options).catch(String);
+    vi.stubEnv('ZABSIM_REPEAT', /ZABSIM_REPEAT=([\w:-]+)/.exec(report ?? '')?.[1]);
+    await check({ alice: joining(true) }, { ...options, runs: 4 });
+    expect(stderr.mock.calls.join()).toMatch(/no longer fails[^]*noticed: vanished ephemerals \(`listed`\)/);
   });
 
   it('holds the runs against the expectations of a scenario', async () => {

@@ -354,10 +354,12 @@ describe('the evidence of a check of the user', () => {
   it.each<[string, string, () => unknown, string?]>([
     ['exited', 'calls process.exit', () => process.exit()],
     ['exited', 'calls it after its function has returned', () => void setTimeout(() => process.exit(1), 10)],
-    ['crashed', 'throws', () => Promise.reject(new Error('uncaught'))],
+    ['went down', 'throws', () => Promise.reject(new Error('uncaught'))],
     ['crashed', 'is struck by a crash', () => undefined, 'timeline: [{ at: 3s, crash: alice }]'],
   ])('says that a client %s if it %s', async (verb, _how, end, timeline) => {
-    expect((await evidenceOf(end, timeline)).match(/(?<=alice +)(?:exited|crashed)/g)).toEqual([verb]);
+    expect((await evidenceOf(end, timeline)).match(/(?<=alice +)(?:exited|crashed|went down)/g)).toEqual([
+      verb,
+    ]);
   });
 });
 

@@ -61,7 +61,8 @@ const headlineIn = (log: string): string =>
 /** When the first violation happened, by the story or else by the evidence. Shrinking changes that time. */
 function timeSeenIn(log: string): string | undefined {
   const [first = ''] = log.split('To repeat');
-  return (/▶ +([\d.]+) s\b/.exec(first) ?? /^ {2}Seen [^]*?at\s+([\d.]+)\s+s\b/m.exec(first))?.[1];
+  return (/▶ +([\d.]+) s\b/.exec(first) ??
+    /^ {2}(?:Why(?= .* is broken: )|Seen) [^]*?at\s+([\d.]+)\s+s\b/m.exec(first))?.[1];
 }
 
 /** A report of many runs ends with the command for its first failure, and any other has it first. */

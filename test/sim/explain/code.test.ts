@@ -123,7 +123,7 @@ it('a client that waits for ever after the end of its session has thrown nothing
   };
   const { steps, message } = await failureOf({ alice, bob: idle }, CUT_OFF);
   expect(message).toBe('alice waits for ever: its session has ended, and nothing else can wake its code');
-  expect(steps).toMatch(/alice was cut off.*expired.*alice wait\w+ for ?ever/);
+  expect(steps).toMatch(/alice was cut off.*expired.*alice hung/);
   expect(steps).not.toMatch(/threw|failed with/);
 });
 

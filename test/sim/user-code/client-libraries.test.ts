@@ -106,5 +106,5 @@ it('the steps before a failed end check do not show the end of the run as a lost
   const endChecks = { own: (_reports: unknown, _znodes: unknown) => '/a is wrong' };
   const { promises } = await simulate(plan, { seed: 1, clients: { alice }, endChecks });
   const steps = promises.find(({ name }) => name === 'own')?.story?.steps.map(({ text }) => text);
-  expect(steps).toEqual([expect.stringContaining('created /a')]);
+  expect(steps).toEqual(['finished its main function', 'created /a']);
 });

@@ -60,7 +60,7 @@ it('a check that fails has evidence, and its failure file repeats the verdict wi
   const result = await checkedBy(() => 'a lock is left:\n"n-0"');
   const text = explain(result, { folder: mkdtempSync(join(tmpdir(), 'zabsim-')) });
   expect(text).toMatch(
-    /^✘ a lock is left.*"end" is broken: the run ended at .*a lock is left.*alice +creates \/locks\/n-0/s,
+    /^✘ a lock is left.*"end" is broken: the run ended at .*alice +created \/locks\/n-0.*a lock is left/s,
   );
   const file = defined(/saved {2}(.*)/.exec(text)?.[1], 'a failure file');
   expect(simulate(file)).toMatchObject({ verdict: 'broken', fingerprint: result.fingerprint });

@@ -128,13 +128,9 @@ export function failedTest(
     report.only === undefined
       ? `${found.subject} fails in the run ${failure.seed}.`
       : `${found.subject} fails in the repeated run ${failure.seed}. Zabsim ${cannotTellText('this value')}.`;
-  const explained = withChain(found, broken?.chain, broken && checkerCluesOf(broken));
+  const explained = withChain({ ...found, history }, broken?.chain, broken && checkerCluesOf(broken));
   const cautions = nonFailures(report).filter(({ kind }) => kind === 'caution');
-  const shown = shownFailure(
-    found.what,
-    [{ ...explained, runs, place, history, evidence }, ...cautions],
-    files,
-  );
+  const shown = shownFailure(found.what, [{ ...explained, runs, place, evidence }, ...cautions], files);
   return { ...shown, seed: report.seed, ...repeatOfRun(failure, test) };
 }
 

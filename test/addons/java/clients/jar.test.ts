@@ -151,7 +151,7 @@ describe('a failure', () => {
 
     const again = check('failsAfterAFault', { flags: [found(/(-Dzabsim.repeat=.*)/, report)] });
     const evidence = (text: string): string =>
-      found(/(✘.*)/, text) + found(/(Seen [^]*)The run as a page/, text);
+      found(/(✘.*)/, text) + found(/(Steps [^]*)The run as a page/, text);
     const fingerprint = found(/To repeat this run \((fingerprint \w{16})\)/, report);
     expect(again.stdout).toContain(`This is the same failure, in the same run as recorded: ${fingerprint}.`);
     expect(evidence(again.stdout)).toBe(evidence(report));

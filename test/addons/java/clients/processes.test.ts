@@ -482,9 +482,9 @@ describe('the evidence', () => {
 
   it('of a process without a request has no znodes of others', () => {
     const { promises } = run(['Script, args: [lock, hang]', 'Peer, args: [connect]']);
-    const { story, chain } = promises.find(({ kept }) => !kept) ?? {};
+    const { story } = promises.find(({ kept }) => !kept) ?? {};
     expect(story).toMatchObject({ paths: [] });
-    expect(chain?.links.filter(({ path }) => path !== undefined) ?? []).toEqual([]);
+    expect(story?.steps.filter(({ change }) => change !== undefined)).toEqual([]);
   });
 
   it('changes nothing in the run', () => {

@@ -91,7 +91,7 @@ const withoutColumns = (line: string): string =>
 function printedIn(stdout: string): Printed {
   const [finding = ''] = stdout.split(/\n\n|\nTo repeat/);
   const [head = '', ...rows] = finding.split(
-    /\n(?= {2}(?:Where|Why|Story|Diff|Phases|Tried|Next|Also|Seen) )/,
+    /\n(?= {2}(?:Where|Why|Steps|Story|Diff|Phases|Tried|Next|Also|Seen) )/,
   );
   const linesOf = (label: RegExp): string[] =>
     rows

@@ -113,7 +113,13 @@ describe('the findings of a run', () => {
   });
 
   it('explain a hang without a clue by what the code waits for, once', () => {
-    const story = { paths: [], steps: [], awaits: ['alice awaits /b', 'bob awaits /a'] };
+    const story = {
+      paths: [],
+      clients: [],
+      total: 0,
+      steps: [],
+      awaits: ['alice awaits /b', 'bob awaits /a'],
+    };
     const text = reportOf({ promises: [{ ...LOST, name: 'code-progresses', story }] });
     expect(text.match(/.*awaits.*/g)).toEqual(['  Steps  alice awaits /b', '         bob awaits /a']);
   });

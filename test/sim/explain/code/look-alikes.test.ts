@@ -135,11 +135,7 @@ it.each([
     [true, false].map(changesEntry),
     /alice created \/b\/me .*bob deleted \/b\/me/,
   ],
-  [
-    'a kept lock and one in use',
-    [false, true].map(keepsLock),
-    /alice created \/lock .*alice left `work`/,
-  ],
+  ['a kept lock and one in use', [false, true].map(keepsLock), /alice created \/lock .*alice left `work`/],
   ['an old list and a fresh one', [false, true].map(pollsChild), /bob deleted \/a\/x(?!.*getChildren)/],
   [
     'an unused result of a watch and a used one',
@@ -147,7 +143,7 @@ it.each([
     /alice got 'new' .* which set a data watch$/,
   ],
   [
-    'code that uses a version that began again and code that doesn't',
+    'code that uses a version that began again and code that ignores it',
     [true, false].map(readsTwice),
     /bob deleted \/a\/x.*\(version 0\).*alice reported seen: 0/,
   ],

@@ -29,11 +29,11 @@ it('a znode history has the write of a client that crashed, the watch, and the e
   expect(
     historyOfPath(historyOf(LOST_LOCK), '/lock').map(({ who, text, times }) => [who, text, times]),
   ).toEqual([
-    ['alice', 'creates /lock (ephemeral), but the answer is lost', undefined],
-    ['bob', 'create /lock → NODEEXISTS', 2],
-    ['bob', 'exists /lock → OK (version 0), and watches it', undefined],
-    ['alice', 'loses /lock: it is deleted because the session has expired', undefined],
-    ['bob', 'is notified by a watch: NodeDeleted /lock', undefined],
+    ['alice', 'created /lock (ephemeral), but never got the answer', undefined],
+    ['bob', 'got NODEEXISTS from create /lock', 2],
+    ['bob', 'got OK (version 0) from exists /lock, which set a data watch', undefined],
+    ['alice', 'lost the ephemeral /lock when its session expired', undefined],
+    ['bob', 'got the watch event NodeDeleted /lock', undefined],
   ]);
 });
 

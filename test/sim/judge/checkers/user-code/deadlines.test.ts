@@ -388,11 +388,11 @@ describe('alwaysWithin', () => {
     expect(brokenIn(await run({ alice }, fault))).toEqual(isKept ? [] : ['deadlines-met']);
   });
 
-  it('names the open request, the fault behind it, and a timeout as the remedy', async () => {
+  it('shows the fault and the open request', async () => {
     const { promises } = await run({ alice: asks('alwaysWithin') }, STALL);
-    const { chain, evidence } = promises.find(({ kept }) => !kept) ?? {};
-    expect(chain?.links.map(({ text }) => text).join('\n')).toMatch(/zk1.*paused.*exists.*had no answer/s);
-    expect(chain?.remedies[0]?.text).toContain('timer of your own');
+    const { story, evidence } = promises.find(({ kept }) => !kept) ?? {};
+    expect(story?.steps.map(({ text }) => text).join()).toMatch(/zk1.*paused/);
+    expect(evidence?.join()).toMatch(/alice has waited .* for the answer to exists/);
     expect(evidence?.[0]).toContain('also during faults');
   });
 });
