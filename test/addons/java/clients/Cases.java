@@ -69,7 +69,7 @@ class Script {
         case "fence" -> Sim.useToken("r", zk.exists("/lock", false).getCzxid());
         case "leave" -> Sim.leave("s");
         case "sleep" -> Thread.sleep(1000);
-        case "within" -> Sim.within(Duration.ofSeconds(2), "s");
+        case "within" -> Sim.within(Duration.ofSeconds(2), "s"); // the deadline
         case "always" -> Sim.alwaysWithin(Duration.ofSeconds(2), "s");
         case "group" -> Sim.group("s-*");
         case "noRival" -> Sim.needsNoRival("s-worker*");

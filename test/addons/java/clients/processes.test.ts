@@ -480,6 +480,11 @@ describe('the evidence', () => {
     expect(missed?.evidence?.join().includes('b has waited')).toBe(isNamed);
   });
 
+  it('of a missed deadline has the line of `Sim.within`', () => {
+    const missed = run([HANGS]).promises.find(({ name }) => name === 'deadlines-met');
+    expect(missed?.story?.place).toBe(lineOf('the deadline'));
+  });
+
   it('of a process without a request has no znodes of others', () => {
     const { promises } = run(['Script, args: [lock, hang]', 'Peer, args: [connect]']);
     const { story } = promises.find(({ kept }) => !kept) ?? {};

@@ -128,7 +128,7 @@ it.each([
   [
     'a new registration at a reconnection and a later one',
     [true, false].map(registersAgain),
-    /alice connected to .* \| alice deleted \/b\/me/,
+    /alice connected to [^|]*\| alice deleted \/b\/me/,
   ],
   [
     'replacing the ephemeral of another client and setting it',
