@@ -35,7 +35,7 @@ const SENTENCES: Readonly<Record<WaitReason, (words: Words) => string>> = {
   noQuorum: ({ missing, ofVoters }) => `There was no quorum${ofVoters}: ${missing}`,
   noServer: ({ who, missing }) => `No server in the connect string of ${who} could serve it: ${missing}`,
   stopped: ({ missing }) => missing,
-  fault: ({ cause }) => `The fault lasted: ${cause}`,
+  fault: ({ cause }) => `A fault was in effect (${cause})`,
   untilFault: ({ cause }) => `Time passed until the next fault: ${cause}`,
   probes: ({ who }) => `${who}'s health probes waited for their next check`,
   start: ({ who }) => `${who} was down, or starting`,
@@ -115,7 +115,10 @@ function partText(part: WaitPart): string {
     who,
     peer,
     timer,
-    ofVoters: voters === undefined ? '' : ` of the ${counted(voters, 'voter')}`,
+    ofVoters:
+      voters === undefined
+        ? ''
+        : ` of the ${counted(voters, 'voter')}${part.hasGroups ? ', by their groups and weights' : ''}`,
     work: part.work ? `: it ${workText(part.work)} in ${duration(part.work.inMs)}` : '',
     missing: missing.map(missingText).join(', and '),
     cause: cause ? causeClause(cause) : '',

@@ -1,6 +1,7 @@
 /** Selects the facts about a client's connection and session. */
 import type { SessionId } from '../../../protocol/ids.ts';
 import { Reason } from '../../../protocol/reasons.ts';
+import { isConnected } from '../../judge/checkers/state/client-record.ts';
 import { isIn } from '../../kernel/groups.ts';
 import { fromMs, type Micros, micros, toMs } from '../../kernel/time.ts';
 import { libraryOf } from '../../model/plan/client-plan.ts';
@@ -8,7 +9,7 @@ import type { Party } from '../../model/trace/party.ts';
 import type { Outage } from '../../model/trace/result.ts';
 import { eventFact, type Facts, faultFact } from '../facts/fact.ts';
 import { ROLE_ENDS, type RunHistory } from '../history.ts';
-import { waitOfSession } from '../waits/waits.ts';
+import { waitForService, waitOfSession } from '../waits/waits.ts';
 import { faultAmong, hindersForwarding, hindrance, isBetween, isBlocking, type PastFault } from './faults.ts';
 import { joined, type Selection } from './selection.ts';
 import { ofProcess, ofQuorum, ofRoleEnd } from './servers.ts';
@@ -140,4 +141,31 @@ function ofAbsence(history: RunHistory, client: Party, since: Micros, at: Micros
     lost && eventFact(history.nextConnectionOf(client, lost.at, at)),
     ...(from === undefined ? [] : leaderChanges(history, from, at)),
   ];
+}
+
+/** Why the client had no usable session at that time. Undefined if it was connected. */
+export function ofUnserved(
+  history: RunHistory,
+  client: Party | undefined,
+  at: Micros,
+  onlyReads = false,
+): Selection | undefined {
+  if (client === undefined) return undefined;
+  const state = history.last('keeperState', { of: client, until: at })?.event;
+  if (state?.state === 'Expired') return ofSession(history, state.sessionId, at);
+  const isAway =
+    state === undefined ||
+    !isConnected(state.state) ||
+    history.isDown(client, at) ||
+    history.isPaused(client, at);
+  if (!isAway) return undefined;
+  const wait = waitForService(history, client, { from: awaySince(history, client, at), to: at }, onlyReads);
+  return joined(ofWait(history, wait), ofConnection(history, client, at));
+}
+
+/** When the client lost its last connection, or else when it started. */
+function awaySince(history: RunHistory, of: Party, until: Micros): Micros {
+  const connected = history.connectionOf(of, until);
+  if (connected === undefined) return micros(Math.min(until, fromMs(history.clientPlan(of)?.startMs ?? 0)));
+  return history.first('keeperState', { of, from: micros(connected.at + 1), until })?.at ?? until;
 }

@@ -1,6 +1,5 @@
 /** Finds what a missed expectation is about, such as a call or a session, and selects the facts for that subject. */
 import type { KeeperState } from '../../../protocol/client-events.ts';
-import { isRead } from '../../../protocol/client-packets.ts';
 import { ErrorCode } from '../../../protocol/errors.ts';
 import type { Zxid } from '../../../protocol/zxid.ts';
 import { isConnected } from '../../judge/checkers/state/client-record.ts';
@@ -20,14 +19,12 @@ import type { ClientCall, ZnodeChange } from '../code/znode-history.ts';
 import { callFact, eventFact, faultFact } from '../facts/fact.ts';
 import type { RunHistory } from '../history.ts';
 import { isKept, type Recorded } from '../recording.ts';
-import { waitForService } from '../waits/waits.ts';
-import { ofConnection, ofSession } from './clients.ts';
+import { ofConnection, ofSession, ofUnserved } from './clients.ts';
 import { faultsIn } from './faults.ts';
 import { chainOf, joined, type Selection } from './selection.ts';
 import { ofNewLeader, ofProcess, ofQuorum, ofRole, ofRoleEnd, setbacks } from './servers.ts';
 import { ofOutage, ofSlowCall } from './service.ts';
 import { differenceOf, missedChange } from './tree.ts';
-import { ofWait } from './waiting.ts';
 import { errorOf, ofCall, ofLag, ofStaleRead, ofWatches, ofZnode } from './znodes.ts';
 
 /** The moment of the failure, and what its chain shows. */
@@ -101,7 +98,7 @@ function read(history: RunHistory, expectation: Wanted<'read'>): Start {
   const { endedAt: at = endOf(history, expectation), answer } = call ?? {};
   const change = answer && missedChange(history, path, wanted, { at, zxid: answer.zxid });
   if (call !== undefined && change !== undefined) return [at, ofStaleRead(history, call, change)];
-  const own = call ? ofCall(history, call, at) : unserved(history, history.clientsNamed(client)[0], at);
+  const own = call ? ofCall(history, call, at) : ofUnserved(history, history.clientsNamed(client)[0], at);
   return [
     at,
     joined({ facts: [call && callFact(call)] }, ofZnode(history, path, at, children !== undefined), own),
@@ -129,38 +126,12 @@ function answers(history: RunHistory, wanted: Wanted<'answers'>): Start {
   ].toSorted((a, b) => b.length - a.length);
   const call = calls.filter(hasResult)[max] ?? others[Math.floor(others.length / 2)];
   if (call === undefined)
-    return [end, client === undefined ? undefined : unserved(history, history.clientsNamed(client)[0], end)];
+    return [
+      end,
+      client === undefined ? undefined : ofUnserved(history, history.clientsNamed(client)[0], end),
+    ];
   const at = timeOf(call);
-  const ofClient =
-    at === call.endedAt ? undefined : unserved(history, processOf(call.party), at, isRead(call.body));
-  return [at, joined(ofCall(history, call, at), ofClient)];
-}
-
-/** Why the client had no usable session at that time. Undefined if it was connected. */
-function unserved(
-  history: RunHistory,
-  client: Party | undefined,
-  at: Micros,
-  onlyReads = false,
-): Selection | undefined {
-  if (client === undefined) return undefined;
-  const state = history.last('keeperState', { of: client, until: at })?.event;
-  if (state?.state === 'Expired') return ofSession(history, state.sessionId, at);
-  const isAway =
-    state === undefined ||
-    !isConnected(state.state) ||
-    history.isDown(client, at) ||
-    history.isPaused(client, at);
-  if (!isAway) return undefined;
-  const wait = waitForService(history, client, { from: awaySince(history, client, at), to: at }, onlyReads);
-  return joined(ofWait(history, wait), ofConnection(history, client, at));
-}
-
-/** When the client lost its last connection, or else when it started. */
-function awaySince(history: RunHistory, of: Party, until: Micros): Micros {
-  const connected = history.connectionOf(of, until);
-  if (connected === undefined) return micros(Math.min(until, fromMs(history.clientPlan(of)?.startMs ?? 0)));
-  return history.first('keeperState', { of, from: micros(connected.at + 1), until })?.at ?? until;
+  return [at, ofCall(history, call, at)];
 }
 
 function watch(history: RunHistory, wanted: Wanted<'watch'>): Start {
@@ -214,7 +185,7 @@ function ofMissingState(
 ): Selection | undefined {
   const id = history.connectionOf(client, at)?.event.sessionId;
   if (isConnected(state) || id === undefined)
-    return unserved(history, client, at, state === 'ConnectedReadOnly');
+    return ofUnserved(history, client, at, state === 'ConnectedReadOnly');
   return ofSession(history, id, at);
 }
 
@@ -268,7 +239,13 @@ function event(history: RunHistory, wanted: Wanted<'event'>): Start {
     return leader(history, { ...wanted, kind: 'leader', server: undefined, max: Infinity });
   // The last event of the wanted type, but with other fields, shows what happened instead.
   const instead = all.findLast((one) => !matchesFields(one.event, wanted.fields));
-  return [end, instead && ofEvent(history, instead)];
+  const { server } = wanted;
+  return [
+    end,
+    joined(instead && ofEvent(history, instead), {
+      facts: server === undefined ? [] : ofRole(history, server, end),
+    }),
+  ];
 }
 
 function latency(history: RunHistory, wanted: Wanted<'latency'>): Start {

@@ -94,7 +94,6 @@ export function ofRole(history: RunHistory, server: Party, at: Micros): Facts {
     until: at,
     where: (vote) => vote.leader === server,
   });
-  const since = history.lastOf(['started', 'stoppedServing'], { of: server, until: at })?.at;
   return [
     eventFact(elected),
     eventFact(history.last('established', { until: at })),
@@ -103,7 +102,24 @@ export function ofRole(history: RunHistory, server: Party, at: Micros): Facts {
     ...ofQuorum(history, at, server),
     ...ofRoleEnd(history, server, at),
     leader === server ? undefined : eventFact(ownVote),
-    ...(history.isServing(server, at) ? [] : setbacks(history, { since, at }, server)),
+    ...(history.isServing(server, at) ? [] : ofJoining(history, server, at)),
+  ];
+}
+
+/** What a running server that doesn't serve has been through since it started or last served. */
+export function ofJoining(history: RunHistory, server: Party, at: Micros): Facts {
+  const since = history.lastOf(['started', 'stoppedServing'], { of: server, until: at })?.at;
+  const byLeader = {
+    from: since,
+    until: at,
+    where: ({ learner }: { readonly learner: Party }) => learner === server,
+  };
+  return [
+    eventFact(history.last('servingReadOnly', { of: server, from: since, until: at })),
+    eventFact(history.last('syncDecision', byLeader)),
+    eventFact(history.last('learnerDropped', byLeader)),
+    ...setbacks(history, { since, at }, server),
+    faultFact(damageOf(history, [server], at)),
   ];
 }
 
@@ -139,7 +155,7 @@ const SETBACKS = [
   ...(['connectFailed', 'state', 'learnerDropped'] as const),
 ];
 
-/** The last kinds of setback that servers had in the period. Each kind is shown for one server, with its repetitions. */
+/** The last kinds of setback that servers had in the period, each for one server and with its repetitions. */
 export function setbacks(history: RunHistory, { since: from, at: until }: Period, of?: Party): Facts {
   return SETBACKS.flatMap((type) => {
     const all = history

@@ -10,7 +10,7 @@ import { lengthOf, type Stretch } from '../waits/critical-path.ts';
 import { type MeasuredWait, waitOf } from '../waits/waits.ts';
 import { closesPort, faultAmong, faultsIn, hindrance, isOfDisk, isOfProcess } from './faults.ts';
 import type { Selection } from './selection.ts';
-import { ofProcess, ofQuorum, ofRoleEnd, setbacks } from './servers.ts';
+import { ofJoining, ofProcess, ofQuorum, ofRoleEnd } from './servers.ts';
 
 /** A part that takes less than this share of the wait gets no facts. */
 const MIN_SHARE = 0.05;
@@ -54,9 +54,19 @@ export function ofConnectString(history: RunHistory, client: Party, at: Micros):
   return known.flatMap((server) => {
     const barrier = barrierAt(history, client, server, at);
     if (barrier !== undefined) return [faultFact(barrier)];
-    const since = history.lastOf(['started', 'stoppedServing'], { of: server, until: at })?.at;
-    const ofJoining = usable.includes(server) ? setbacks(history, { since, at }, server) : [];
-    return [...ofProcess(history, server, at), ...ofQuorum(history, at, server), ...ofJoining];
+    if (history.isDown(server, at)) return ofProcess(history, server, at);
+    const refused = history.last('sessionRefused', {
+      of: server,
+      from: history.connectionOf(client, at)?.at,
+      until: at,
+    });
+    const isReadOnly = history.isReadOnly(server, at);
+    return [
+      ...ofProcess(history, server, at),
+      ...ofQuorum(history, at, server),
+      ...(usable.includes(server) || isReadOnly ? ofJoining(history, server, at) : []),
+      isReadOnly ? eventFact(refused) : undefined,
+    ];
   });
 }
 
@@ -66,10 +76,16 @@ function failedAttempt(history: RunHistory, client: Party, at: Micros): Facts {
   const isOfName = ({ reason }: { readonly reason: string }): boolean =>
     reason === 'unresolved' || reason === 'oldAddress' || history.clientPlan(client)?.service !== undefined;
   const failed = history.last('connectFailed', { ...period, of: client, where: isOfName });
+  const readiness = history.lastOf(['probeFailed', 'notReady'], { until: at });
   const moved = faultsIn(history).findLast(
     (fault) => fault.at <= at && ['deletedPod', 'powerLoss', 'rollout'].includes(fault.cause.id),
   );
   return failed
-    ? [eventFact(failed), faultFact(moved), eventFact(history.last('lookedUp', { of: client, until: at }))]
+    ? [
+        eventFact(failed),
+        faultFact(moved),
+        eventFact(history.last('lookedUp', { of: client, until: at })),
+        eventFact(readiness),
+      ]
     : [];
 }

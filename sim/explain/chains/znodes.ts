@@ -1,5 +1,6 @@
 /** Selects the facts about znodes: their last changes, the calls that failed on them, and their watches. */
-import { needsTxn, type RequestBody } from '../../../protocol/client-packets.ts';
+import { isRead, needsTxn, type RequestBody } from '../../../protocol/client-packets.ts';
+import { QUOTA_NODE } from '../../../protocol/database/path.ts';
 import { ErrorCode } from '../../../protocol/errors.ts';
 import { parentOf } from '../../judge/checkers/state/model/argument-rules.ts';
 import { isIn } from '../../kernel/groups.ts';
@@ -10,7 +11,7 @@ import { pathsIn } from '../code/scope.ts';
 import type { ClientCall, ZnodeChange } from '../code/znode-history.ts';
 import { callFact, eventFact, type Facts, faultFact } from '../facts/fact.ts';
 import type { RunHistory } from '../history.ts';
-import { ofConnection, ofSession } from './clients.ts';
+import { ofConnection, ofSession, ofUnserved } from './clients.ts';
 import { damageOf, faultAmong, faultsIn, makesLag } from './faults.ts';
 import { joined, type Selection } from './selection.ts';
 import { ofQuorum, ofRole } from './servers.ts';
@@ -84,7 +85,7 @@ function otherEffects(history: RunHistory, path: string, write: ClientCall | und
   return writers.slice(0, LAST).flatMap((writer) => ofConnection(history, writer, at).facts ?? []);
 }
 
-/** The call, with the state of its znode if a server answered it, and otherwise with what happened to its connection. */
+/** The call, with the state of its znode if a server answered it, or else with what happened to its connection. */
 export function ofCall(history: RunHistory, call: ClientCall, until: Micros): Selection {
   const { answer, session, uncommitted } = call;
   const at = micros(Math.min(call.endedAt ?? until, until));
@@ -95,10 +96,12 @@ export function ofCall(history: RunHistory, call: ClientCall, until: Micros): Se
   if (answer !== undefined && hasReply(answer) && at === call.endedAt)
     return joined(own, { facts: ofState(history, call, at) });
   const proposed = history.last('proposed', { until, where: ({ txn }) => txn.zxid === uncommitted });
+  const client = processOf(call.party);
   const hasExpired = session !== undefined && errorOf(call) === ErrorCode.SESSIONEXPIRED;
   return joined(
     own,
-    hasExpired ? ofSession(history, session, at) : ofConnection(history, processOf(call.party), at),
+    hasExpired ? ofSession(history, session, at) : ofConnection(history, client, at),
+    ofUnserved(history, client, micros(at - 1), isRead(call.body)),
     {
       facts: [change, eventFact(proposed)],
     },
@@ -113,7 +116,10 @@ function ofState(history: RunHistory, call: ClientCall, at: Micros): Facts {
       history.isServing(sid, at) ? [] : ofRole(history, sid, at),
     );
   if (error === ErrorCode.NOTREADONLY) return ofQuorum(history, at);
-  return pathsIn(call.body)
+  const logins = history
+    .callsOf(processOf(call.party))
+    .filter((one) => one.body.op === 'auth' && one.index < call.index);
+  const ofPaths = pathsIn(call.body)
     .slice(0, LAST)
     .flatMap((path) => {
       const own = changesTo(
@@ -125,10 +131,21 @@ function ofState(history: RunHistory, call: ClientCall, at: Micros): Facts {
       const needsParent =
         error !== ErrorCode.OK && error !== ErrorCode.NODEEXISTS && error !== ErrorCode.BADVERSION;
       return [
+        ...(needsTxn(call.body) ? quotasOn(history, path, at) : []),
         ...own,
         ...(needsParent && path !== '/' ? changesTo(history, parentOf(path), at, false).slice(0, 1) : []),
       ];
     });
+  return [...ofPaths, ...logins.slice(-1).map((login) => callFact(login))];
+}
+
+/** The last write to each znode that defines a quota on the path or on one of its ancestors. */
+function quotasOn(history: RunHistory, path: string, until: Micros): ZnodeChange[] {
+  const isOver = (znode: string): boolean => `${QUOTA_NODE}${path}/`.startsWith(`${parentOf(znode)}/`);
+  const writes = history.changes.filter(
+    (one) => one.at <= until && one.path.includes('/zookeeper_') && isOver(one.path),
+  );
+  return [...new Map(writes.map((one) => [one.path, one])).values()];
 }
 
 /** What kept a committed change from this server. */

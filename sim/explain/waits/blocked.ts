@@ -79,6 +79,7 @@ export function noQuorumAt(history: RunHistory, at: Micros, server?: Party): Pur
     why: 'noQuorum',
     who: server,
     voters: membersAt(history, at, server).voters.length,
+    ...(history.configOf(server, at).groups && { hasGroups: true }),
     missing: missingOf(history, absences),
   };
 }

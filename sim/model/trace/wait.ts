@@ -31,6 +31,8 @@ export interface WaitPart {
   readonly isCutShort?: true;
   /** With `noQuorum`: how many voters the ensemble had. */
   readonly voters?: number;
+  /** With `noQuorum`: the zoo.cfg has groups and weights, which decide what a quorum is. */
+  readonly hasGroups?: true;
   /** With `cores`, `threads` and `disk`: the clients that sent the server the most in that time. */
   readonly senders?: readonly Sender[];
   /** The process that waited, or whose disk or threads worked. */
