@@ -73,7 +73,7 @@ describe('the release of a run', () => {
     ['quiet.yaml --config compose.yaml', ` --release ${DEFAULT_VERSION}`],
   ])('is in the printed command only if `%s` needs the option%s', async (words, option) => {
     const { stdout } = await run(`run ${words} --seed 1${option}`);
-    expect(stdout).toContain(`npx zabsim run ${words} --seed 1${option}  #`);
+    expect(stdout.replace(/ {2}#.*/, '')).toContain(`npx zabsim run ${words} --seed 1${option}\n`);
   });
 
   it('is named in each file that Zabsim writes', () => {
