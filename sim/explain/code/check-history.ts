@@ -11,7 +11,7 @@ import { definitionOf } from '../../model/catalogues/fault-kinds.ts';
 import { hasJava, isOfTracker } from '../../model/plan/java-clients.ts';
 import { WRITER_NAME } from '../../model/plan/test-data.ts';
 import type { CheckStory } from '../../model/trace/chain.ts';
-import { clientIndex, ENVIRONMENT } from '../../model/trace/party.ts';
+import { clientIndex, ENVIRONMENT, type Party } from '../../model/trace/party.ts';
 import type { PromiseResult } from '../../model/trace/result.ts';
 import { faultsIn } from '../chains/faults.ts';
 import type { RunHistory } from '../history.ts';
@@ -44,16 +44,8 @@ export function historyOfCheck(history: RunHistory, { promise, contradiction }: 
   const judged = judgedCalls(violation, all);
   const failing = judged.at(-1);
   const past = failing?.at === until ? all.slice(0, all.indexOf(failing) + 1) : all;
-  const faults = new Map(faultsIn(history).map(({ index, cause }) => [index, cause]));
-  const fakeCalls = tellingCalls(past, parties);
-  // A Java process that sent no request has failed over the messages of other processes, which no znode shows.
-  const hasSent = past.some(({ party, call }) => call !== undefined && parties.includes(party));
-  const isBeyondZnodes = hasJava(plan) && parties.length > 0 && !hasSent;
-  const facts = past.filter((fact, index) =>
-    isOfFake(fact)
-      ? fakeCalls.includes(fact)
-      : isStep(past, index, faults) && !(isBeyondZnodes && fact.paths.length > 0),
-  );
+  const run = wholeRunOf(history);
+  const facts = tellingFacts(past, parties, run);
 
   const { words, paths } = namesIn(promise, contradiction);
   const active = [...new Set(facts.map(({ party }) => party))].filter((party) => party !== ENVIRONMENT);
@@ -74,7 +66,7 @@ export function historyOfCheck(history: RunHistory, { promise, contradiction }: 
   );
 
   const ranks = new Map(order.map((position, rank) => [position, rank]));
-  const context = { nameOf, faults, until, sessionNumbers: sessionNumbersIn(past) };
+  const context = { nameOf, faults: run.faults, until, sessionNumbers: sessionNumbersIn(past) };
   const steps = groups.map((same, position) => ({
     ...stepOf(same, context),
     rank: ranks.get(position) ?? 0,
@@ -97,6 +89,23 @@ export function historyOfCheck(history: RunHistory, { promise, contradiction }: 
   };
 }
 
+/** The facts that become steps. `parties` are the clients that the check names. */
+function tellingFacts(
+  past: readonly HistoryFact[],
+  parties: readonly Party[],
+  run: WholeRun,
+): readonly HistoryFact[] {
+  const fakeCalls = tellingCalls(past, parties);
+  // A Java process that sent no request has failed over the messages of other processes, which no znode shows.
+  const hasSent = past.some(({ party, call }) => call !== undefined && parties.includes(party));
+  const isBeyondZnodes = hasJava(run.plan) && parties.length > 0 && !hasSent;
+  return past.filter((fact, index) =>
+    isOfFake(fact)
+      ? fakeCalls.includes(fact)
+      : isStep(past, index, run) && !(isBeyondZnodes && fact.paths.length > 0),
+  );
+}
+
 /** The words and paths in the user's message, and in what the checker says about clients that hang or wait. */
 function namesIn(promise: string, contradiction: Contradiction): Pick<Focus, 'words' | 'paths'> {
   const { scope, violation, naming } = contradiction;
@@ -112,8 +121,28 @@ function namesIn(promise: string, contradiction: Contradiction): Pick<Focus, 'wo
   };
 }
 
+interface WholeRun extends Pick<RunHistory, 'plan'> {
+  /** The faults that the catalogue of causes can word, by their position in the trace. */
+  readonly faults: ReadonlyMap<number, Cause>;
+  /** The position in the trace at which each client got its first session. */
+  readonly firstConnections: ReadonlyMap<Party, number>;
+}
+
+function wholeRunOf(history: RunHistory): WholeRun {
+  const inSessions = history.znodes.facts.filter(({ session }) => session !== undefined).toReversed();
+  return {
+    plan: history.plan,
+    faults: new Map(faultsIn(history).map(({ index, cause }) => [index, cause])),
+    firstConnections: new Map(inSessions.map(({ party, index }) => [party, index])),
+  };
+}
+
 /** Whether the fact at `index` tells something that its neighbours don't, and isn't just the start of the run. */
-function isStep(facts: readonly HistoryFact[], index: number, faults: ReadonlyMap<number, Cause>): boolean {
+function isStep(
+  facts: readonly HistoryFact[],
+  index: number,
+  { faults, firstConnections }: WholeRun,
+): boolean {
   const fact = facts[index];
   if (fact?.kind !== 'event') return true;
   const { event, at, party } = fact;
@@ -131,13 +160,11 @@ function isStep(facts: readonly HistoryFact[], index: number, faults: ReadonlyMa
     case 'started':
       return event.incarnation > 1;
     case 'keeperState': {
-      const isOfParty = (other: HistoryFact): boolean => other.party === party && other.session !== undefined;
-      const firstInSession = facts.find(isOfParty);
-      // Failed attempts before the first session matter only if the client never got one.
-      if (firstInSession !== undefined && firstInSession.index > fact.index) return false;
       // A new session shows in the number that its steps have. A connection matters if it continues a session.
-      const isOfSession = (other: HistoryFact): boolean => isOfParty(other) && other.session === fact.session;
-      return event.state !== 'SyncConnected' || facts.find(isOfSession) !== fact;
+      if (event.state === 'SyncConnected')
+        return facts.find(({ session }) => session === fact.session) !== fact;
+      // Failed attempts before the first session matter only if the client never got one.
+      return fact.index > (firstConnections.get(party) ?? -1);
     }
     case 'crashed':
     case 'paused':

@@ -56,7 +56,7 @@ describe('servers that lag', () => {
     const [run] = defined(counterexample ?? undefined, 'a failing run');
     const evidence = explain(await play(false, run), { folder: newFolder() });
     expect(evidence).toMatch(/alice +created \/\w{6}-0{10} .*alice +got \[zookeeper\] from getChildren \//s);
-    expect(evidence).toMatch(/Fault: (?:slowDisk|stallDisk|link)/);
+    expect(evidence).toMatch(/The disks of|The links from/);
     expect((await play(true, run)).verdict).toBe('kept');
   });
 });
@@ -137,7 +137,7 @@ describe('the drawn faults', async () => {
     });
     const { errorInstance } = await detailsOf(holds, { seed: 1, endOnFailure: true });
     expect(String(errorInstance)).toMatch(
-      /hold back.*alice +set \/ to '' \(version 3\).*bob +got OK \(version 2\) from exists \//s,
+      /held back.*alice +set \/ to '' \(version 3\).*bob +got OK \(version 2\) from exists \//s,
     );
   });
 });

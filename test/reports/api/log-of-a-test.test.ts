@@ -68,7 +68,11 @@ describe.skipIf(process.platform === 'win32')('the log of a failed property in V
     expect(first).toMatch(/^Error: ✘ [^]*code-survives is broken/m);
     const withoutCode = first.replace(/^ +\d+\| .*/gm, '');
     expect(withoutCode.match(/is broken|\bseed\b|ZABSIM_REPEAT/g)).toEqual(['is broken', 'ZABSIM_REPEAT']);
-    expect(log).not.toMatch(/Property failed|Counterexample|fast-check-copy/);
+    expect(first).not.toMatch(/Property failed|Counterexample|fast-check-copy/);
+  });
+
+  it('keeps the faults that fast-check lists if only an assertion of the property has failed', () => {
+    expect(log).toContain('Counterexample: [no faults]');
   });
 
   it('has the lines that the manual shows', () => {
