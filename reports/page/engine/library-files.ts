@@ -30,3 +30,7 @@ export const besideFile: Files['besideFile'] = (from, path) =>
 export const withSlashes: Files['withSlashes'] = (path) => path;
 /** The page's only files are those of the library, whose paths are absolute and so fit any file. */
 export const relativeTo: Files['relativeTo'] = (_from, path) => path;
+export const NO_FILES: Files['NO_FILES'] = {
+  read: () => ({ ok: false, reason: 'no such file' }),
+  list: () => [],
+};
