@@ -102,6 +102,7 @@ export function ofRole(history: RunHistory, server: Party, at: Micros): Facts {
     ...ofQuorum(history, at, server),
     ...ofRoleEnd(history, server, at),
     leader === server ? undefined : eventFact(ownVote),
+    elected && faultFact(faultAmong(history, { at: elected.at }, ({ targets }) => targets.some(isServer))),
     ...(history.isServing(server, at) ? [] : ofJoining(history, server, at)),
   ];
 }

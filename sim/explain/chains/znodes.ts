@@ -40,8 +40,9 @@ function changesTo(history: RunHistory, path: string, until: Micros, hasChildren
 /** How the znode came to be as it was at that time. */
 export function ofZnode(history: RunHistory, path: string, at: Micros, hasChildren = false): Selection {
   const changes = changesTo(history, path, at, hasChildren);
+  const isOwn = (one: string): boolean => one === path || (hasChildren && isChildOf(one, path));
   const writes = history.calls.filter(
-    (call) => call.invokedAt <= at && needsTxn(call.body) && pathsIn(call.body).includes(path),
+    (call) => call.invokedAt <= at && needsTxn(call.body) && pathsIn(call.body).some(isOwn),
   );
   const failed = writes.findLast((call) => !call.hasChanged || errorOf(call) !== ErrorCode.OK);
   const newest = changes.toSorted((a, b) => b.index - a.index)[0];

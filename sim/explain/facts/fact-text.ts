@@ -25,11 +25,11 @@ import type { ClientCall, HistoryFact, ZnodeChange } from '../code/znode-history
 
 /** The sentence of a fault, without its full stop: `zk3 (the leader) was paused for 15.0 s`. */
 export function faultText(cause: Cause): string {
-  const { forMs } = cause;
-  const clause = causeClause(cause).replace(
-    /^(?:the|an?|another|all|some|packets) /,
-    (word) => word.charAt(0).toUpperCase() + word.slice(1),
-  );
+  const { forMs, who } = cause;
+  const words = causeClause(cause);
+  // A name keeps its spelling, also that of a client called `a`.
+  const startsWithName = who.some((name) => words.startsWith(name) && /^\W/.test(words.slice(name.length)));
+  const clause = startsWithName ? words : words.charAt(0).toUpperCase() + words.slice(1);
   return forMs === undefined ? clause : `${clause} for ${(forMs < 10 ? latencyText : duration)(forMs)}`;
 }
 

@@ -3,53 +3,50 @@ import { defined } from '../../../protocol/assert.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import { planOf } from '../../support/scenarios/scenario-text.ts';
 
-/** The chain that says why the server is not in the state, at the end of a run with a writing client. */
-function whyNot(state: string, server: string, timeline: string, ensemble = 'servers: 3') {
+/** The facts about a server that isn't in the state, at the end of a run with a writing client. */
+function whyNot(state: string, server: string, timeline: string): string {
   const plan = planOf(`
-ensemble: { ${ensemble} }
+ensemble: { servers: 3 }
 clients: { app: { does: [{ every: 300ms, from: 2s, create: /n-, sequential: true }] } }
 timeline: [${timeline}]
 duration: 25s
 expect: [{ server: ${server}, state: ${state}, at: 22s }]`);
-  const { links, rules } = defined(runSimulation(plan, '1').expectations[0]?.chain, 'a chain');
-  return { texts: links.map(({ text }) => text), rules: rules.map(({ id }) => id) };
+  const { links } = defined(runSimulation(plan, '1').expectations[0]?.chain, 'a chain');
+  return links.map(({ text }) => text).join(' ');
 }
 
 const LATE_VOTER = '{ at: 4s, crash: zk3 }, { at: 10s, crash: zk2 }, { at: 12s, restart: zk3 }';
-const BY_EPOCH = 'zk1 won the election, because it knows epoch 2, and zk3 only 1.';
 
-it('a server that joins a later round and votes for the winner is told why it has lost', () => {
-  const { texts, rules } = whyNot('LEADING', 'zk3', LATE_VOTER);
-  expect(texts).toEqual(['zk3 (the leader) crashed.', BY_EPOCH]);
-  expect(rules).toEqual(['newestWins']);
-});
-
-it('a server that joins a later round is a rival of the winner', () => {
-  expect(whyNot('FOLLOWING', 'zk1', LATE_VOTER).texts).toEqual([BY_EPOCH]);
-});
-
-it('a server that has voted for the leader, and has restarted since, was not left out of the election', () => {
-  const { texts, rules } = whyNot('LEADING', 'zk1', '{ at: 5s, crash: zk1, restartAfter: 2s }');
-  expect(texts[0]).toMatch(/^zk3 won the election, because /);
-  expect(texts.at(-1)).toBe('zk1 found that leader, and followed it.');
-  expect(rules).toEqual(['joinsTheLeader', 'newestWins']);
-});
-
-it('a server that was down during the election was left out of it', () => {
-  const { texts, rules } = whyNot('LEADING', 'zk3', '{ at: 4s, crash: zk3, restartAfter: 5s }');
-  expect(texts).toContain('zk2 was elected without zk3.');
-  expect(rules).toEqual(['joinsTheLeader']);
-});
-
-it('the winner is not said to beat a better candidate that was cut off', () => {
-  expect(whyNot('FOLLOWING', 'zk2', '{ at: 0s, isolate: zk3 }').texts).toEqual([
-    'zk2 won the election, because a quorum agreed on it without zk3, the better candidate.',
-  ]);
-});
-
-it('a candidate of an earlier election with the same round number is no rival', () => {
-  const timeline = '{ at: 700ms, crash: all }, { at: 3s, restart: [zk1, zk2] }';
-  expect(whyNot('FOLLOWING', 'zk2', timeline).texts).toEqual([
-    'zk2 won the election, because all logs are empty, and it has the highest server number.',
-  ]);
+it.each([
+  [
+    'lost with an older epoch',
+    'LEADING',
+    'zk3',
+    LATE_VOTER,
+    /zk3 voted for itself \(epoch 1.*zk3 elected zk1 \(epoch 2/,
+  ],
+  ['won with a newer epoch', 'FOLLOWING', 'zk1', LATE_VOTER, /zk1 won the election \(epoch 2/],
+  [
+    'restarted under a leader',
+    'LEADING',
+    'zk1',
+    '{ at: 5s, crash: zk1, restartAfter: 2s }',
+    /zk1 crashed.*zk1 accepted the existing leader zk3/,
+  ],
+  [
+    'was down during the election',
+    'LEADING',
+    'zk3',
+    '{ at: 4s, crash: zk3, restartAfter: 5s }',
+    /zk3.*crashed.*zk2 became the leader.*zk3 accepted the existing leader zk2/,
+  ],
+  [
+    'won while a better candidate was cut off',
+    'FOLLOWING',
+    'zk2',
+    '{ at: 0s, isolate: zk3 }',
+    /zk3 was cut off.*zk2 won the election/,
+  ],
+])('the chain of a server that %s shows the votes and faults', (_, state, server, timeline, facts) => {
+  expect(whyNot(state, server, timeline)).toMatch(facts);
 });

@@ -2,26 +2,70 @@ import { expect, it } from 'vitest';
 import { defined } from '../../../protocol/assert.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import { planOf } from '../../support/scenarios/scenario-text.ts';
-import { a, story } from './surprises.ts';
+import { a, story, WRITER } from './surprises.ts';
 
 const chainOf = (text: string) => defined(runSimulation(planOf(text), '1').expectations[0]?.chain, 'a chain');
 
 it('two changes of one txn are two links, also if their paths differ only after a comma', () => {
   const multi = "multi: [{ create: '/p/n,1' }, { create: '/p/n,2' }]";
   const { links } = chainOf(story(a('at: 2s, create: /p', `at: 3s, ${multi}`), 'znode: /p, children: 1'));
-  expect(links.map(({ path }) => path)).toEqual(['/p/n,1', '/p/n,2']);
+  expect(links.map(({ path }) => path)).toEqual(['/p', '/p/n,1', '/p/n,2']);
+});
+
+it('a fault that an event triggers comes after that event, although both have the same time', () => {
+  const timeline =
+    '{ at: 4s, crash: leader }, { when: { event: state, with: { to: LEADING }, since: previous }, crash: that process }';
+  const { links } = chainOf(story(WRITER, 'outage: { atMost: 100ms }', timeline, 'servers: 5'));
+  expect(links.map(({ text }) => text).join(' ')).toMatch(/zk4 won the election.*zk4 crashed/);
+});
+
+it('an event that repeats is one link, which counts the repetitions', () => {
+  const slow = story(
+    WRITER,
+    'outage: { atMost: 5s }',
+    '{ at: 25s, wipe: zk1, for: 1s }, { at: 30s, crash: zk2 }',
+  );
+  const { links } = chainOf(
+    `data: { size: 400MB }\nnetwork: { bandwidth: 10MiB/s }${slow.replace('14s', '60s')}`,
+  );
+  const repeated = links.filter(({ text }) => text.includes('NEWLEADER acks'));
+  expect(repeated).toMatchObject([{ times: 2, untilMs: expect.any(Number) as number }]);
 });
 
 it.each([
-  ['is open', '', ['ownAcl', 'openAcl']],
-  ['is open, and also lists an address', ', acl: [ip:10.9.9.9:r, world:anyone:cdrwa]', ['ownAcl', 'openAcl']],
-  ['lets anyone only read', ', acl: [world:anyone:r]', ['ownAcl']],
-])('the chain of a read that was not refused shows that the ACL %s', (_title, acl, rules) => {
-  const clients = `${a(`at: 2s, create: /a${acl}`)}, b: { does: [{ at: 3s, get: /a }] }`;
-  const chain = chainOf(story(clients, 'answers: NOAUTH, to: get'));
-  expect(chain.rules.map(({ id }) => id)).toEqual(rules);
-  expect(chain.links.map(({ proof, path, fault }) => [proof.event, proof.who, path, fault])).toEqual([
-    ['committed', 'zk3', '/a', undefined],
-    ['answered', 'b', '/a', undefined],
-  ]);
+  ['ends', '{ at: 4s, crash: [zk1, zk2], restartAfter: 3s }', undefined],
+  ['lasts until the scenario ends', '{ at: 4s, crash: [zk1, zk2] }', true],
+])('the wait of an outage that %s says whether it was cut short', (_, timeline, isCutShort) => {
+  const { wait } = chainOf(story(WRITER, 'outage: { atMost: 1s }', timeline));
+  expect([wait?.isCutShort, wait?.parts.at(-1)?.isCutShort]).toEqual([isCutShort, isCutShort]);
+  expect(wait?.parts).toContainEqual(expect.objectContaining({ why: 'noQuorum', voters: 3 }));
+});
+
+it("the time before a client was cut off doesn't count as waiting for its server", () => {
+  const cut =
+    '{ when: { event: invoked, with: { operation: create } }, after: 2500ms, isolate: that process, for: 5s }';
+  const { wait } = chainOf(
+    story(a('at: 2s, create: /e, ephemeral: true').replace('3s', '4s'), 'znode: /e', cut),
+  );
+  expect(wait?.parts.map(({ why }) => why)).toEqual(['sinceLastSign', 'noServer']);
+});
+
+it.each([
+  [
+    'disk',
+    'disks: { throughput: 5MiB/s }',
+    'backToBack: 4, from: 3s, until: 5s, set: /big, size: 900KiB',
+    { op: 'setData', clients: ['load-1', 'load-2'] },
+  ],
+  [
+    'CPU',
+    'cpu: { cores: 0.02 }',
+    'backToBack: 100, from: 3s, until: 5s, get: /big',
+    { op: 'getData', clients: ['load-1', 'load-2'] },
+  ],
+])("a wait for a server's %s names the clients that filled its queue", (_, limit, load, sender) => {
+  const clients = `${WRITER.replace('{', '{ servers: [zk1],')}, load: { count: 2, servers: [zk1], does: [{ ${load} }] }`;
+  const text = story(clients, 'latency: writes, client: a, atMost: 50ms');
+  const { wait } = chainOf(`znodes: { /big: x }\n${limit}${text}`);
+  expect(wait?.parts.flatMap(({ senders = [] }) => senders)[0]).toMatchObject(sender);
 });

@@ -1,11 +1,11 @@
 /** Holds the chains of random scenarios against their traces. */
 import { expect, it } from 'vitest';
+import { defined } from '../../../protocol/assert.ts';
 import { randomFor } from '../../../scenarios/fuzz/generator/random-source.ts';
 import { toMs } from '../../../sim/kernel/time.ts';
 import { partyNames } from '../../../sim/model/plan/party-names.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import type { Proof } from '../../../sim/model/trace/chain.ts';
-import { matchesFields } from '../../../sim/model/trace/event-fields.ts';
 import type { TraceRecord } from '../../../sim/model/trace/trace.ts';
 import { seedCount } from '../../support/nightly.ts';
 import { CLAIMS } from '../../tools/passes/claims.ts';
@@ -38,16 +38,9 @@ function chainsOf(seed: number) {
     sinks: [{ onEvent: (at, party, event) => trace.push({ at, party, event }) }],
   });
   const nameOf = partyNames(plan);
-  const holds = ({ event: type, who, with: fields = {}, atMs, absentUntilMs }: Proof): boolean => {
-    const times = trace
-      .filter(
-        ({ party, event }) =>
-          event.type === type && nameOf(party) === (who ?? nameOf(party)) && matchesFields(event, fields),
-      )
-      .map(({ at }) => toMs(at));
-    return absentUntilMs === undefined
-      ? times.includes(atMs)
-      : !times.some((ms) => atMs < ms && ms < absentUntilMs);
+  const holds = ({ event: type, who, atMs, index }: Proof): boolean => {
+    const { at, party, event } = defined(trace[index], 'the event of a link');
+    return event.type === type && toMs(at) === atMs && nameOf(party) === (who ?? nameOf(party));
   };
   const links = result.expectations.flatMap(({ chain }, index) => {
     const wanted = plan.expectations[index];
@@ -55,7 +48,13 @@ function chainsOf(seed: number) {
     const isOfAll =
       wanted !== undefined &&
       (wanted.kind === 'event' || ('client' in wanted && wanted.client === undefined));
-    return (chain?.links ?? []).map((link) => ({ ...link, seed, isOfAll, of: wanted?.text }));
+    return (chain?.links ?? []).map((link, place, all) => ({
+      ...link,
+      seed,
+      isOfAll,
+      of: wanted?.text,
+      isInOrder: (all[place - 1]?.proof.index ?? 0) <= link.proof.index,
+    }));
   });
   const innocent = result.faults.findIndex(({ text }) => text.includes(BYSTANDER));
   return links.map((link) => ({
@@ -65,11 +64,10 @@ function chainsOf(seed: number) {
   }));
 }
 
-it('each link is an event or a checked absence, and a fault that cannot matter is never named', () => {
+it('each link is the trace event at its position, links are in trace order, and a fault that cannot matter is never named', () => {
   const links = SEEDS.flatMap(chainsOf);
-  expect(links.filter(({ isProven, isInnocent }) => !isProven || isInnocent)).toEqual([]);
+  expect(
+    links.filter(({ isProven, isInOrder, isInnocent }) => !isProven || !isInOrder || isInnocent),
+  ).toEqual([]);
   expect(links.filter(({ fault }) => fault !== undefined).length).toBeGreaterThan(SEEDS.length);
-  expect(links.filter(({ proof }) => proof.absentUntilMs !== undefined).length).toBeGreaterThan(
-    SEEDS.length / 5,
-  );
 });

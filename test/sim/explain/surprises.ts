@@ -1,9 +1,10 @@
-/** Small scenarios with a false expectation. Each has the rules and the faults that its chain must name. */
+/** Small scenarios with a false expectation. Each has the facts and the faults that its chain must show. */
 import { fullSocket } from '../../support/sim/full-socket.ts';
 
 export interface Surprise {
   readonly text: string;
-  readonly rules: readonly string[];
+  /** Matches the texts of the links, joined by spaces. */
+  readonly facts: RegExp;
   readonly faults: readonly number[];
 }
 
@@ -22,9 +23,9 @@ expect: [{ ${expectation} }]`;
 export const a = (...steps: string[]): string =>
   `a: { session: 3s, does: [${steps.map((step) => `{ ${step} }`).join()}] }`;
 const b = (...steps: string[]): string => a(...steps).replace('a', 'b');
-const row = (text: string, rules: string, ...faults: number[]): Surprise => ({
+const row = (text: string, facts: string, ...faults: number[]): Surprise => ({
   text,
-  rules: rules.split(' ').filter(Boolean),
+  facts: new RegExp(facts),
   faults,
 });
 
@@ -33,7 +34,10 @@ export const WRITER = a(MADE, 'every: 200ms, from: 2500ms, set: /a');
 const SECRET = 'acl: [ip:10.9.9.9:cdrwa]';
 
 export const SURPRISES: Readonly<Record<string, Surprise>> = {
-  'a create without its parent': row(story(a('at: 2s, create: /p/c'), 'znode: /p/c'), 'parentFirst'),
+  'a create without its parent': row(
+    story(a('at: 2s, create: /p/c'), 'znode: /p/c'),
+    'NONODE from create /p/c',
+  ),
   'a reconfiguration with two of four voters': row(
     story(
       "a: { servers: [zk2], does: [{ at: 5s, reconfig: { add: 'server.4=zk4:2888:3888;2181' } }] }",
@@ -41,12 +45,12 @@ export const SURPRISES: Readonly<Record<string, Surprise>> = {
       '{ at: 3s, crash: zk1 }',
       'servers: 3, reconfigEnabled: true, skipACL: true',
     ),
-    'NEWCONFIGNOQUORUM',
+    'zk1 crashed.*NEWCONFIGNOQUORUM',
     0,
   ),
   'reads behind a full socket to the leader': row(
     fullSocket({ expect: '{ answers: ok, to: get, client: reader, from: 3s, until: 5s, atLeast: 1 }' }),
-    'sendBlocksAll',
+    'zk1 filled its socket to zk3.*reader called getData',
     0,
   ),
   'a standalone server after a full disk': row(
@@ -56,92 +60,94 @@ export const SURPRISES: Readonly<Record<string, Surprise>> = {
       '{ at: 4s, fullDisk: zk1, for: 2s }',
       'servers: 1',
     ),
-    'exitIsFinal',
+    'became full.*zk1 exited',
     0,
   ),
   'a delete of a parent': row(
     story(a(MADE, 'at: 3s, create: /a/c', 'at: 4s, delete: /a'), 'znode: /a, exists: false'),
-    'childrenFirst',
+    'created /a/c.*NOTEMPTY',
   ),
   'a container with a child': row(
     story(a('at: 2s, create: /a, container: true', 'at: 3s, create: /a/c'), 'znode: /a, exists: false'),
-    'childKeepsParent',
+    'container.*created /a/c',
   ),
-  'a sequential name': row(story(a('at: 2s, create: /n-, sequential: true'), 'znode: /n-'), 'sequentialName'),
+  'a sequential name': row(
+    story(a('at: 2s, create: /n-, sequential: true'), 'znode: /n-'),
+    'created /n-0000000000',
+  ),
   'an old version': row(
     story(
       `${a(MADE, 'at: 4s, set: /a, data: z, version: 0')}, ${b('at: 3s, set: /a, data: y')}`,
       'znode: /a, data: z',
     ),
-    'versionMustMatch',
+    'b set /a.*BADVERSION.*if version 0',
   ),
   'an overwritten write': row(
     story(`${a(MADE)}, ${b('at: 3s, set: /a, data: y')}`, 'znode: /a, data: x'),
-    'lastWriteWins',
+    "with 'x'.*b set /a to 'y'",
   ),
   'a version of a new znode': row(
     story(
       a(MADE, 'at: 3s, delete: /a', 'at: 4s, create: /a', 'at: 5s, set: /a, version: 0'),
       'answers: BADVERSION, to: set',
     ),
-    'numbersBeginAgain',
+    'deleted /a.*created /a.*version 1',
   ),
   'a multi with one failing part': row(
     story(a(MADE, 'at: 3s, multi: [{ create: /b }, { create: /a }]'), 'znode: /b'),
-    'multiIsAtomic',
+    'NODEEXISTS from create /a, part 2 of 2',
   ),
   'a read against an ACL': row(
     story(a(`${MADE}, ${SECRET}`, 'at: 3s, get: /a'), 'read: /a, data: x'),
-    'ownAcl',
+    'ip:10.9.9.9.*NOAUTH',
   ),
   'a delete in spite of an ACL': row(
     story(a(`${MADE}, ${SECRET}`, 'at: 3s, delete: /a'), 'answers: NOAUTH, to: delete'),
-    'parentAcl',
+    'ip:10.9.9.9.*a deleted /a',
   ),
   'a TTL without its setting': row(
     story(a('at: 2s, create: /t, ttl: 5s'), 'znode: /t'),
-    'extendedTypesEnabled',
+    'UNIMPLEMENTED from createTTL',
   ),
   'a container that never had a child': row(
     story(a('at: 2s, create: /c, container: true'), 'znode: /c, exists: false'),
-    'unusedContainer',
+    'created /c .container',
   ),
   'a persistent znode of a dead client': row(
     story(a(MADE), 'znode: /a, exists: false', '{ at: 3s, crash: a }'),
-    'writesStay',
-    0,
+    "^a created /a with 'x'.$",
   ),
   'an ephemeral of a closed session': row(
     story(a(`${MADE}, ephemeral: true`, 'at: 3s, close: session'), 'znode: /a'),
-    'ephemeralEnds',
+    'ephemeral.*session was closed',
   ),
   'a watch of a failed get': row(
     story(
       `${a('at: 3s, create: /a')}, ${b('at: 2s, get: /a, watch: true')}`,
       'watch: NodeCreated, client: b',
     ),
-    'failedReadSetsNoWatch',
+    'which set no watch.*a created /a',
   ),
   'a data watch and a child': row(
     story(
       `${a(MADE, 'at: 4s, create: /a/c')}, ${b('at: 3s, get: /a, watch: true')}`,
       'watch: any, client: b',
     ),
-    'dataWatch',
+    'a data watch.*created /a/c',
   ),
   'a watch that was set twice': row(
     story(
       `${a(MADE, 'at: 5s, set: /a')}, ${b('at: 3s, get: /a, watch: true', 'at: 4s, get: /a, watch: true')}`,
       'watch: NodeDataChanged, client: b, times: 2',
     ),
-    'oneWatchPerPath',
+    'data watch.*data watch.*set /a.*watch event',
   ),
   'a write of the same data': row(
     story(
       `${a(MADE, 'at: 4s, set: /a, data: x')}, ${b('at: 3s, get: /a, watch: true')}`,
       'watch: any, client: b, times: 0',
     ),
-    'everyWriteFires',
+    "set /a to 'x'.*NodeDataChanged",
   ),
   'a watch of an expired session': row(
     story(
@@ -149,7 +155,7 @@ export const SURPRISES: Readonly<Record<string, Surprise>> = {
       'watch: any, client: b',
       '{ at: 4s, pause: b, for: 5s }',
     ),
-    'watchEndsWithSession silenceExpires',
+    "data watch.*b was paused.*expired b's session.*set /a",
     0,
   ),
   'a persistent watch while away': row(
@@ -158,12 +164,13 @@ export const SURPRISES: Readonly<Record<string, Surprise>> = {
       'watch: any, client: b',
       '{ at: 4s, isolate: b, for: 2s }, { at: 5500ms, disconnect: [b, all] }',
     ),
-    'persistentWatchMisses',
+    'persistent watch.*cut off.*set /a.*b connected',
     0,
+    1,
   ),
   'a short pause': row(
     story(a(MADE), 'session: Expired, client: a', '{ at: 3s, pause: a, for: 1s }'),
-    'sessionOutlivesConnection',
+    'timeout 3s.* a was paused for 1.0 s',
     0,
   ),
   'a pause that a crash has ended': row(
@@ -172,7 +179,7 @@ export const SURPRISES: Readonly<Record<string, Surprise>> = {
       'znode: /a, exists: false',
       '{ at: 2s, pause: a, for: 5s }, { at: 4s, crash: a, restartAfter: 1s }',
     ),
-    'ephemeralOutlives pingsKeepSession',
+    "a's 2nd session.*ephemeral",
   ),
   'a watch for a znode that was never created': row(
     story(
@@ -180,7 +187,7 @@ export const SURPRISES: Readonly<Record<string, Surprise>> = {
       'watch: NodeDeleted, path: /a, client: b',
       '{ at: 2900ms, crash: a }',
     ),
-    '',
+    '^a crashed.*NONODE',
     0,
   ),
   'a watch for a znode without a parent': row(
@@ -188,7 +195,7 @@ export const SURPRISES: Readonly<Record<string, Surprise>> = {
       `${a('at: 3s, create: /p/c')}, ${b('at: 5s, get: /p/c, watch: true')}`,
       'watch: NodeDeleted, path: /p/c, client: b',
     ),
-    'parentFirst',
+    'NONODE from create /p/c',
   ),
   'a second expiry': row(
     story(
@@ -196,18 +203,18 @@ export const SURPRISES: Readonly<Record<string, Surprise>> = {
       'session: Expired, client: a, times: 1',
       '{ at: 3s, crash: a, restartAfter: 1s }, { at: 7s, pause: a, for: 5s }',
     ),
-    '',
+    'crashed.*1st session.*paused.*2nd session',
     0,
     1,
   ),
-  'an idle client': row(story(a(MADE), 'session: Expired, client: a'), 'pingsKeepSession'),
+  'an idle client': row(story(a(MADE), 'session: Expired, client: a'), "opened a's session"),
   'a dead client without a leader': row(
     story(
       a(`${MADE}, ephemeral: true`),
       'znode: /a, exists: false, at: 12s',
       '{ at: 3s, crash: a }, { at: 3100ms, crash: [zk1, zk2], restartAfter: 7s }',
     ),
-    'ephemeralOutlives onlyLeaderExpires majority',
+    'a crashed.*zk1 and zk2 crashed.*leader of epoch 2',
     0,
     1,
   ),
@@ -217,7 +224,7 @@ export const SURPRISES: Readonly<Record<string, Surprise>> = {
       'znode: /a, exists: false, at: 6800ms',
       '{ at: 3s, crash: a }, { at: 5s, stallDisk: all, for: 2s }',
     ),
-    'ephemeralOutlives expiryIsWrite',
+    "a crashed.*stalled.*expired a's session",
     0,
     1,
   ),
@@ -227,22 +234,26 @@ export const SURPRISES: Readonly<Record<string, Surprise>> = {
       'answers: ok, client: a, from: 8s',
       '{ at: 4s, crash: zk1 }',
     ),
-    'onlyListedServers',
+    'zk1 crashed.*CONNECTIONLOSS',
     0,
   ),
-  'the lowest id as the leader': row(story(WRITER, 'server: zk1, state: LEADING'), 'newestWins'),
+  'the lowest id as the leader': row(
+    story(WRITER, 'server: zk1, state: LEADING'),
+    'zk1 voted for itself.*zk1 elected zk3',
+  ),
   'an observer as the leader': row(
     story(WRITER, 'server: zk4, state: LEADING', '', 'servers: 3, observers: 1'),
-    'observerHasNoVote',
+    'zk4 accepted the existing leader zk3',
   ),
   'a leader that has not noticed a cut': row(
     story(WRITER, 'server: zk3, state: LOOKING, at: 5s', '{ at: 4500ms, isolate: zk3, for: 6s }'),
-    'syncLimit majority',
+    'zk3 became the leader.*cut off',
     0,
   ),
   'no election after the crash of a follower': row(
     story(WRITER, 'leader: any, from: 4s', '{ at: 4s, crash: zk1 }'),
-    'leaderStays',
+    'zk3 became the leader.*zk1 crashed',
+    0,
   ),
   'an election after a long pause': row(
     story(
@@ -250,17 +261,17 @@ export const SURPRISES: Readonly<Record<string, Surprise>> = {
       'leader: any, from: 4s, times: 0',
       '{ at: 3s, pause: zk1, for: 100ms }, { at: 4s, pause: leader, for: 5s }',
     ),
-    '',
+    'paused for 5.0 s.*read timeout.*zk2 won',
     1,
   ),
   'the outage of an election': row(
     story(WRITER, 'outage: { atMost: 100ms }', '{ at: 4s, crash: leader }'),
-    'electionTakesTime',
+    'crashed.*leader of epoch 2',
     0,
   ),
   'a write with one server down': row(
     story(WRITER, 'answers: ok, to: set, from: 8s, times: 0', '{ at: 4s, crash: zk1 }'),
-    'majorityIsEnough',
+    'a set /a',
   ),
   'a read behind a slow write': row(
     story(
@@ -268,12 +279,12 @@ export const SURPRISES: Readonly<Record<string, Surprise>> = {
       'latency: reads, atMost: 100ms',
       '{ at: 4s, slowDisk: all, fsync: 500ms, for: 3s }',
     ),
-    'inOrder writeWaitsForDisks',
+    'per fsync.*called setData.*called getData',
     0,
   ),
   'a snapshot that takes longer than initLimit': row(
     `data: { size: 400MB }\nnetwork: { bandwidth: 10MiB/s }${story(WRITER, 'outage: { atMost: 5s }', '{ at: 25s, wipe: zk1, for: 1s }, { at: 30s, crash: zk2 }').replace('14s', '60s')}`,
-    'initLimit',
+    'lost its data.*zk2 crashed.*NEWLEADER acks.*SNAP for zk1',
     0,
     1,
   ),
@@ -284,7 +295,7 @@ export const SURPRISES: Readonly<Record<string, Surprise>> = {
       '{ at: 4s, crash: zk5 }, { when: { event: established, since: previous }, crash: leader }',
       'servers: 5',
     ),
-    'electionTakesTime',
+    'zk5.*crashed.*zk4 won.*zk4.*crashed',
     0,
     1,
   ),
@@ -294,7 +305,7 @@ export const SURPRISES: Readonly<Record<string, Surprise>> = {
       'answers: ok, client: a, from: 8s',
       '{ at: 5s, crash: [zk2, zk3] }',
     ),
-    'readOnlyModeEnabled',
+    'crashed.*zk1 stopped serving',
     0,
   ),
   'a write to the ephemeral znode of a dead client': row(
@@ -306,7 +317,7 @@ export const SURPRISES: Readonly<Record<string, Surprise>> = {
       'znode: /a',
       '{ at: 3s, crash: a }',
     ),
-    'ownerStays ephemeralEnds',
+    'a crashed.*NODEEXISTS.*b set /a.*lost the ephemeral /a',
     0,
   ),
   'an observer that is cut off': row(
@@ -316,7 +327,7 @@ export const SURPRISES: Readonly<Record<string, Surprise>> = {
       '{ at: 4s, partition: [[zk4], [zk1, zk2, zk3]] }',
       'servers: 3, observers: 1',
     ),
-    'noLeaderNoService',
+    'zk4 was cut off.*zk4 stopped serving',
     0,
   ),
   'a reset during a short cut': row(
@@ -325,7 +336,7 @@ export const SURPRISES: Readonly<Record<string, Surprise>> = {
       'answers: ok, client: a',
       '{ at: 4s, isolate: a, for: 1ms }, { at: 4s, disconnect: [a, all] }',
     ),
-    '',
+    'were reset.*CONNECTIONLOSS',
     1,
   ),
   'a proposal that only the old leader has logged': row(
@@ -334,7 +345,7 @@ export const SURPRISES: Readonly<Record<string, Surprise>> = {
       'znode: /a',
       '{ at: 3900ms, partition: [zk3, [zk1, zk2]], for: 6s }',
     ),
-    'proposalIsDropped',
+    'cut off.*zk3 proposed.*committed no change',
     0,
   ),
   'an address that the JVM has cached': row(
@@ -344,7 +355,7 @@ export const SURPRISES: Readonly<Record<string, Surprise>> = {
       '{ at: 4s, deletePod: zk3, restartAfter: 2s }',
       'servers: [zk3]',
     )}`,
-    'jvmCachesLookups',
+    'pod of zk3.*old IP address',
     0,
   ),
   'a service whose servers are not ready yet': row(
@@ -352,7 +363,7 @@ export const SURPRISES: Readonly<Record<string, Surprise>> = {
       'a: { service: balanced, does: [{ at: 4s, create: /a }] }',
       'znode: /a',
     )}`,
-    'onlyReadyServers',
+    'balanced-service:2181: connection refused',
   ),
   'a lost answer': row(
     story(
@@ -360,7 +371,7 @@ export const SURPRISES: Readonly<Record<string, Surprise>> = {
       'znode: /a, exists: false',
       '{ when: { event: proposed, since: 4s }, disconnect: [a, all] }',
     ),
-    'lostAnswer',
+    'were reset.*never got the answer',
     0,
   ),
 };
