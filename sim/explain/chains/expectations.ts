@@ -195,7 +195,7 @@ function leader(history: RunHistory, wanted: Wanted<'leader'>): Start {
   if (surplus !== undefined) return [surplus.at, ofEvent(history, surplus)];
   const at = endOf(history, wanted);
   const open = history.run.outages.find(({ ensemble, toMs: to }) => ensemble && to === undefined);
-  const lastFault = faultsIn(history).findLast((fault) => fault.at <= at);
+  const lastFault = faultsIn(history).findLast((fault) => fault.at <= at && fault.targets.some(isServer));
   const subject = server ?? history.leaderAt(at);
   return [
     at,

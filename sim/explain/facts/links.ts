@@ -22,7 +22,12 @@ export function linksOf(history: RunHistory, facts: Facts, room = Infinity): Cha
   const keyOf = (fact: Fact): string =>
     fact.kind === 'event' ? linkOf(history, fact).text : identityOf(fact);
   const groups = [...groupBy([...distinct.values()], keyOf).values()].slice(0, room);
-  return inTraceOrder(groups.map((same) => folded(history, same)));
+  // The changes of one txn have the same position in the trace, so they keep the order that they have in the txn.
+  const placeInTxn = ([first]: readonly Fact[]): number =>
+    first?.kind === 'change' ? history.changes.indexOf(first) : 0;
+  return inTraceOrder(
+    groups.toSorted((a, b) => placeInTxn(a) - placeInTxn(b)).map((same) => folded(history, same)),
+  );
 }
 
 const identityOf = (fact: Fact): string =>

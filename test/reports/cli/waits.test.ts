@@ -15,48 +15,48 @@ describe('the report of a wait', () => {
     [
       'reconnect-gap',
       '--seed 1',
-      /zk1 lost power.*Phases .* app tried to connect to zk1.*kazoo waits up to T; T is the session timeout of 20s/,
+      /zk1 lost power.*Phases .* app waited for a connection to zk1.*kazoo waits up to T; T is the session timeout of 20s/,
       /Next/,
     ],
     [
       'wrong-rule',
       '--seed 2',
-      / 1\d\.\d s app tried to connect to zk1.*Curator waits up to T\/H/,
+      / 1\d\.\d s app waited for a connection to zk1.*Curator waits up to T\/H/,
       /quorum is|serves nobody/,
     ],
     [
       'second-fault',
       '--seed 1',
-      /disk of zk1 became slow.*zk2 crashed.*takes these faults together/,
+      /disk of zk1 took .* per fsync.*zk2 crashed.*any one of these edits.*timeline\.0=null.*timeline\.1=null/,
       /either/,
     ],
     ['untried-remedy', '--seeds 1..8', /Runs 6 of 8 .*kazoo waits/, /Raise the session|✘.*✘ The/],
     [
       'symptom-remedy',
       '--seed 1',
-      /Next Put all servers into the connect string of app\. With that change, 0 of 12 seeds fail/,
+      /Tried [^:]*meet the expectation[^:]*: --vary clients\.app\.servers=null/,
+      /Next Raise/,
+    ],
+    [
+      'symptom-remedy',
+      '--seeds 1..3',
+      /Tried [^:]*meet the expectation[^:]*: --vary clients\.app\.servers=null/,
       /Raise/,
     ],
-    ['symptom-remedy', '--seeds 1..3', /Next Put all servers .* 0 of 12 seeds fail/, /Raise/],
-    ['symptom-remedy', '--seed 1 --no-causes', /Phases .* zk1 was down/, /Next/],
-    [
-      'remedy-by-luck',
-      '--seed 3',
-      /With that change, the outage lasts up to 20\.\d s with 12 seeds/,
-      /does not happen/,
-    ],
+    ['symptom-remedy', '--seed 1 --no-causes', /Phases .* zk1 was down/, /Tried/],
+    ['remedy-by-luck', '--seed 3', /the outage lasts up to 20\.\d s with seeds 3\.\.7/, /does not happen/],
     [
       'longest-outage',
       '--seeds 1..5',
       /Harm: No write was committed for (\S+) s.* lost power.* worst \1 s/,
-      /cut off from|cause of/,
+      /cause of/,
     ],
     ['only-reads', '--seed 1', /reader had no service for/, /could not write/],
     ['only-reads', '--seeds 1..3', /Single clients had no service/, /could not write/],
     [
       'two-causes',
       '--seeds 1..3',
-      /either of these faults is enough.*zk2 and zk3 were down.*could not be reached/,
+      /zk2 and zk3 were down.*could not be reached.*--vary timeline\.1=null --vary timeline\.0=null/,
       /cause of|voters from/,
     ],
   ])('of %s with %s gives one reason', async (name, flags, said, unsaid) => {
@@ -76,15 +76,15 @@ timeline: [${faults}]
 duration: 40s
 ${more}`;
 
-it('a remedy says so if the outage would still miss its limit', async () => {
+it('a trial says so if the outage would still miss its limit', async () => {
   const limited = (ms: string): string =>
     story(
       'session: 40s, servers: [zk1]',
       '{ at: 5s, pause: leader, for: 15s }',
       `expect: [{ outage: { atMost: ${ms} } }]`,
     );
-  expect(await stdoutOf(limited('1s'), '--seed 1')).toMatch(/Lower syncLimit.* still longer than you expect/);
-  expect(await stdoutOf(limited('9900ms'), '--seed 1')).not.toContain('still longer');
+  expect(await stdoutOf(limited('1s'), '--seed 1')).toMatch(/still missed: --vary ensemble\.syncLimit=2/);
+  expect(await stdoutOf(limited('9900ms'), '--seed 1')).not.toContain('still missed');
 });
 
 it('of the clients that miss one line, that with the longest wait is told', async () => {
@@ -103,15 +103,14 @@ it('of the clients that miss one line, that with the longest wait is told', asyn
   );
 });
 
-it('the story of a summary that has passed is that of the seed which it names', async () => {
+it('a summary that has passed names the seed whose faults it lists', async () => {
   const text = story('session: 4s', '{ at: 5s, crash: any follower }');
   expect(await stdoutOf(text, '--seeds 1..8')).toMatch(
-    /With seed 1: .* The longest outage of a client was with seed [2-8]\. Faults before/,
+    /The longest outage of a client was with seed [2-8]\. Faults before/,
   );
 });
 
-it('names a snapshot, and gives no remedy that would shorten only a part of the wait of a client', async () => {
+it('the wait of a client names a snapshot that the new leader wrote', async () => {
   const report = await reportOf('large-snapshot', '--seed 119');
-  expect(report).toMatch(/zk2 wrote a snapshot of all data.* app stayed with zk3/);
-  expect(report).not.toContain(' Next ');
+  expect(report).toMatch(/zk2 wrote a snapshot of all data.* app waited to hear from zk3/);
 });

@@ -21,10 +21,10 @@ async function findingOf(text: string, flags = '--seed 1'): Promise<string> {
 describe('harm that no expectation is about', () => {
   const paused = story(`${INNOCENT}, { at: 5s, pause: app, for: 6s }`);
 
-  it('has the chain of a lost session, and a remedy that runs have confirmed', async () => {
+  it('has the chain of a lost session, and an edit that keeps the session', async () => {
     const finding = await findingOf(paused);
     expect(finding).toMatch(
-      /^! Harm: The client lost its session\. Why 5\.0 s app was paused for 6\.0 s\. a\.yaml:3.* expired the session of app.* Next Raise the session timeout .* 0 of 12 seeds fail, instead of 12\./,
+      /^! Harm: The client lost its session\. Why 5\.0 s app was paused for 6\.0 s\. a\.yaml:3.* expired app's session.* keep the session.* --vary clients\.app\.session=8s/,
     );
     expect(finding).not.toContain('clock');
   });
@@ -41,30 +41,17 @@ describe('harm that no expectation is about', () => {
     expect(session?.chain?.links.flatMap(({ fault }) => fault ?? [])).toEqual([1]);
   });
 
-  it('counts the voters once, although each server of a minority lacks the quorum', async () => {
-    const text = story('{ at: 5s, partition: [[zk4, zk5], rest], for: 12s }', 5).replace(
-      'session: 4s',
-      'session: 10s, servers: [zk4, zk5]',
-    );
-    const { stdout } = await zabsim('run a.yaml --seed 1 --json --no-causes', { disk: { 'a.yaml': text } });
-    const { outages } = JSON.parse(stdout) as RunResult;
-    const counts = outages.map(
-      ({ chain }) => chain?.links.filter((link) => link.text.includes('2 of 5 voters')).length ?? 0,
-    );
-    expect(Math.max(...counts)).toBe(1);
-  });
-
   it('counts the voters of an outage without an end', async () => {
     const text = story(`${INNOCENT}, { at: 17s, crash: [zk1, zk2] }`, 4);
     expect(await findingOf(text)).toMatch(
-      /no service at the end.* zk1 and zk2 crashed.* 2 of 4 voters, and 3 are needed.* Next Run 5 voters/,
+      /no service at the end.* zk1 and zk2 crashed.* no quorum of the 4 voters.* --vary ensemble\.servers=5/,
     );
   });
 
   it('takes a server that has exited at its start for stopped', async () => {
     const damage = '{ at: 5s, flipBit: [zk1, zk2], in: log }, { at: 8s, crash: all, restartAfter: 1s }';
     expect(await findingOf(story(damage), '--seed 1 --no-causes')).toMatch(
-      /zk\d exited: CRC check failed.* Only zk3 was left: 1 of 3 voters/,
+      /zk\d exited: CRC check failed.* no quorum of the 3 voters: zk1 and zk2 were down/,
     );
   });
 

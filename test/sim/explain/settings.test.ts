@@ -1,14 +1,8 @@
-/** The chains that end at a setting name it with its value, and have no rule or remedy that misleads beside it. */
+/** Failures that come from a setting: the report shows its effect as a fact, or changes it in a trial. */
 import { expect, it } from 'vitest';
-import { defined } from '../../../protocol/assert.ts';
-import { runFindings } from '../../../reports/text/findings/run-findings.ts';
-import { withExplanation } from '../../../scenarios/explain/experiments/explain.ts';
-import { runSimulation } from '../../../sim/run/simulation.ts';
-import { planOf } from '../../support/scenarios/scenario-text.ts';
+import { zabsim } from '../../support/reports/small-scenarios.ts';
 import { a, story, WRITER } from './surprises.ts';
 
-const confirmed = (remedy: string): string =>
-  `${remedy} With that change, 0 of 12 seeds fail, instead of 12.`;
 const ofZk1 = (client: string, more = ''): string => client.replace('{', `{ servers: [zk1], ${more}`);
 
 const READER = a('every: 200ms, from: 2s, exists: /');
@@ -49,38 +43,22 @@ const digest = (id: string): string =>
     'answers: ok, to: get',
   );
 
-type Row = readonly [text: string, sentence: string, rules: string, ...next: string[]];
+type Row = readonly [text: string, fact: string, edit?: string];
 
 const ROWS: Readonly<Record<string, Row>> = {
   'a reader without canBeReadOnly': [
-    story(ofZk1(READER), SERVED, TWO_DOWN, LOCAL),
-    'zk1 was in read-only mode, and refused a, which lacks canBeReadOnly.',
-    'readOnlyNeedsConsent',
-    confirmed('Set canBeReadOnly on a.'),
-  ],
+    story(ofZk1(READER), SERVED, TWO_DOWN, LOCAL), "needs a read-write server", 'clients.a.canBeReadOnly=true'],
   'a reader that also lacks local sessions': [
-    story(ofZk1(READER), 'session: ConnectedReadOnly, client: a', TWO_DOWN, READ_ONLY),
-    'lacks canBeReadOnly',
-    'readOnlyNeedsConsent',
-    confirmed(
-      'Set canBeReadOnly on a, and localSessionsEnabled and localSessionsUpgradingEnabled on all servers.',
-    ),
-  ],
+    story(ofZk1(READER), 'session: ConnectedReadOnly, client: a', TWO_DOWN, READ_ONLY), "needs a read-write server", 'ensemble.localSessionsEnabled=true'],
   'a reader whose library has no read-only mode': [
-    story(ofZk1(READER, 'library: go,'), SERVED, TWO_DOWN, LOCAL),
-    'lacks canBeReadOnly',
-    'readOnlyNeedsConsent',
-  ],
+    story(ofZk1(READER, 'library: go,'), SERVED, TWO_DOWN, LOCAL), "needs a read-write server"],
   'a reader that has seen more than the read-only server': [
     story(
       `${READER.replace('{', '{ canBeReadOnly: true,')}, ${WRITER.replace('a:', 'b:')}`,
       SERVED,
       '{ at: 0s, isolate: zk1, for: 6s }, { at: 5s, crash: [zk2, zk3] }',
       LOCAL,
-    ),
-    'refused a: behind the client.',
-    'readOnlyStaysBehind',
-  ],
+    ), "had seen a newer zxid"],
   'a reader with a global session': [
     story(
       ofZk1(
@@ -90,98 +68,41 @@ const ROWS: Readonly<Record<string, Row>> = {
       SERVED,
       TWO_DOWN,
       LOCAL,
-    ),
-    'refused a: a global session in read-only mode.',
-    'readOnlyNeedsLocalSession',
-  ],
+    ), "a global session in read-only mode"],
   'a writer, whom read-only mode does not help': [
-    story(WRITER, SERVED, TWO_DOWN, LOCAL),
-    '1 of 3 voters',
-    'noLeaderNoService majority',
-    confirmed('Run 5 voters, which survive 2 failures.'),
-  ],
+    story(WRITER, SERVED, TWO_DOWN, LOCAL), "no quorum of the 3 voters", 'ensemble.servers=5'],
   'a follower whose snapshot takes longer than initLimit': [
     `data: { size: 600MB }${story(
-      `${ofZk1(READER)}, ${WRITER.replace('a: {', 'b: { servers: [zk3],')}`,
-      'answers: ok, client: a, from: 12s',
-      '{ at: 6s, isolate: zk1, for: 4s }',
-      'servers: 3, initLimit: 2, snapshotSizeFactor: -1, constants: { committedLog: 5 }',
-    ).replace('14s', '40s')}`,
-    'zk1 had not finished within initLimit.',
-    'initLimit',
-    confirmed('Raise initLimit from 2 to 16 ticks.'),
-  ],
+      `${ofZk1(READER)}, "chose SNAP for zk1", 'ensemble.initLimit='],
   'the outage without a heavy voter': [
-    story(WRITER, 'outage: { atMost: 3s }', ZK1_DOWN, weighted([10, 1, 1])),
-    'a weight of 2 of 12, without zk1 (weight 10), and 7 are needed.',
-    'groupQuorum',
-    'Give all voters the same weight. With that change, 0 of 3 seeds have this outage.',
-  ],
+    story(WRITER, 'outage: { atMost: 3s }', ZK1_DOWN, weighted([10, 1, 1])), "by their groups and weights", 'ensemble.servers.0.weight=null'],
   'a write without a heavy voter': [
-    story(WRITER, SERVED, '{ at: 4s, crash: zk1 }', weighted([2, 1, 1])),
-    'a weight of 2 of 4',
-    'noLeaderNoService groupQuorum',
-    confirmed('Give all voters the same weight.'),
-  ],
+    story(WRITER, SERVED, '{ at: 4s, crash: zk1 }', weighted([2, 1, 1])), "by their groups and weights", 'ensemble.servers.0.weight=null'],
   'a write without one of two groups': [
-    story(WRITER, SERVED, '{ at: 4s, crash: zk1 }', weighted([1, 1], [1, 1])),
-    '1 of 2 groups, and 2 are needed. Group 1 had a weight of 1 of 2, without zk1 (weight 1).',
-    'noLeaderNoService groupQuorum',
-  ],
+    story(WRITER, SERVED, '{ at: 4s, crash: zk1 }', weighted([1, 1], [1, 1])), "by their groups and weights"],
   'three observers, of which one is down': [
-    story(WRITER, SERVED, '{ at: 4s, crash: [zk2, zk3, zk4] }', 'servers: 3, observers: 3'),
-    'Observers do not count.',
-    'noLeaderNoService majority',
-    confirmed('Let zk5 and zk6 vote, so that there are 5 voters.'),
-  ],
+    story(WRITER, SERVED, '{ at: 4s, crash: [zk2, zk3, zk4] }', 'servers: 3, observers: 3'), "no quorum of the 3 voters"],
   'a soft quota': [
-    quota('count=2', true),
-    'which has no hard limit',
-    'softQuota',
-    'Give /app a countHardLimit or a byteHardLimit.',
-  ],
+    quota('count=2', true), "zookeeper_limits with 'count=2'"],
   'a soft quota without enforceQuota': [
-    quota('count=2', false),
-    'enforceQuota is off',
-    'softQuota enforceQuota',
-    'Give /app a countHardLimit or a byteHardLimit, and set enforceQuota to true on all servers.',
-  ],
+    quota('count=2', false), "zookeeper_limits with 'count=2'"],
   'a hard quota without enforceQuota': [
-    quota('countHardLimit=2', false),
-    'enforceQuota is off',
-    'enforceQuota',
-    confirmed('Set enforceQuota to true on all servers.'),
-  ],
-  'a hard quota that is not reached': [quota('countHardLimit=99', true), 'countHardLimit=99', 'hardQuota'],
+    quota('countHardLimit=2', false), "countHardLimit=2", 'ensemble.enforceQuota=true'],
+  'a hard quota that is not reached': [quota('countHardLimit=99', true), "countHardLimit=99"],
   'a quota without its usage': [
-    quota('countHardLimit=2', true, 'other'),
-    'zookeeper_stats was missing',
-    'quotaNeedsZnodes',
-  ],
+    quota('countHardLimit=2', true, 'other'), "zookeeper_other"],
   'a TTL that has passed': [
-    ttl('2s'),
-    'It checks every 1m',
-    'ttl',
-    confirmed('Lower containerCheckIntervalMs to 1s.'),
-  ],
-  'a TTL that has not passed': [ttl('30s'), 'with a TTL of 30.0 s', 'ttl'],
+    ttl('2s'), "TTL 2s", 'ensemble.containerCheckInterval=1s'],
+  'a TTL that has not passed': [ttl('30s'), "TTL 30s"],
   'a password in an ACL': [
-    digest('secret'),
-    'got NOAUTH',
-    'digestIsNotChecked',
-    'The ACL has the password itself. Put its hash there, or use the scheme `auth`.',
-  ],
-  'another hash in an ACL': [digest('b3RoZXI='), 'got NOAUTH', 'digestIsNotChecked'],
+    digest('secret'), "auth (digest)"],
+  'another hash in an ACL': [digest('b3RoZXI='), "got NOAUTH"],
 };
 
-it.for(Object.entries(ROWS))(
-  'the report on %s has just the rules and next steps that fit',
-  ([, [text, sentence, ids, ...next]]) => {
-    const plan = planOf(text);
-    const result = withExplanation(plan, runSimulation(plan, '1'));
-    const { links, rules } = defined(result.expectations[0]?.chain, 'a chain');
-    expect([...links, ...rules].map((one) => one.text).join(' ')).toContain(sentence);
-    expect(rules.map(({ id }) => id).join(' ')).toBe(ids);
-    expect(runFindings({ plan, result })[0].next).toEqual(next);
-  },
-);
+it.for(Object.entries(ROWS))('the report on %s shows the decisive fact', async ([, [text, fact, edit]]) => {
+  const flags = edit === undefined ? ' --no-causes' : '';
+  const { stdout } = await zabsim(`run a.yaml --seed 1${flags}`, { disk: { 'a.yaml': text } });
+  const report = stdout.replaceAll(/\s+/g, ' ');
+  expect(report).toContain(fact);
+  if (edit !== undefined) expect(report).toContain(`--vary ${edit}`);
+});

@@ -174,11 +174,10 @@ it('the wait of one client has the outage of the ensemble and its own return', (
 });
 
 it.each([
-  ['java', 'clientGivesUp', 8000],
-  ['curator', 'curatorGivesUp', 6000],
-])('a session that %s gives up has the rule and the time of that library', (library, id, ms) => {
+  ['java', 8000],
+  ['curator', 6000],
+])('a session that %s gives up has the time of that library', (library, ms) => {
   const app = `session: 6s, library: ${library}`;
-  const { rules, wait } = chainOf({ app, faults: '{ at: 5s, crash: all, for: 20s }', expected: NO_EXPIRY });
-  expect(rules[0]?.id).toBe(id);
+  const { wait } = chainOf({ app, faults: '{ at: 5s, crash: all, for: 20s }', expected: NO_EXPIRY });
   expect(wait).toMatchObject({ for: 'session', ms });
 });
