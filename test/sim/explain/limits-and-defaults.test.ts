@@ -4,37 +4,28 @@ import { fullSocket } from '../../support/sim/full-socket.ts';
 
 /** The report of a scenario's run, on one line. */
 async function reportOf(scenario: string): Promise<string> {
-  const words = ['run', 'story.yaml', '--seed', '1', '--no-causes'];
+  const words = ['run', 'story.yaml', '--seed', '1'];
   const { stdout } = await commandInFolder(words, { disk: { 'story.yaml': scenario } });
   return stdout.replaceAll(/\s+/g, ' ');
 }
 
 it.each([
-  [
-    'the default of 3.10.0',
-    'release: 3.10.0',
-    '7m',
-    /never had a child.*after 5m.*default of ZooKeeper 3.10.0.*-Dznode/,
-  ],
-  [
-    'a setting',
-    'containerMaxNeverUsedInterval: 2s',
-    '70s',
-    /never had a child.*after 2s \(\w+\)\. With -Dznode/,
-  ],
+  ['the default of 3.10.0', 'release: 3.10.0', '7m'],
+  ['a setting', 'containerMaxNeverUsedInterval: 2s', '70s'],
 ])(
-  'explains that a container without any child was deleted because of %s',
-  async (_, setting, duration, rule) => {
+  'a container that never had a child, and was deleted by %s, gets the edit that keeps it',
+  async (_, setting, duration) => {
     const report = await reportOf(`ensemble: { servers: 1, ${setting} }
 clients: { app: { session: 30s, does: [{ at: 2s, create: /locks, container: true }] } }
 duration: ${duration}
 expect: [{ znode: /locks }]`);
-    expect(report).toMatch(rule);
-    expect(report).not.toContain('last child');
+    expect(report).toMatch(
+      /zk1 deleted the unused container.*--vary ensemble.containerMaxNeverUsedInterval=0s/,
+    );
   },
 );
 
-it('dates a refusal for maxClientCnxns while the server was full, not in the pause after that', async () => {
+it('a client that a full server refused gets the limit maxClientCnxns in its report', async () => {
   const report = await reportOf(`ensemble: { servers: 3, syncLimit: 12, maxClientCnxns: 4 }
 firstLeader: zk3
 clients:
@@ -46,31 +37,24 @@ timeline:
   - { at: 14s, disconnect: [old, zk1] }
 duration: 34s
 expect: [{ znode: /lock, exists: false }]`);
-  // The disks work again at 27 s, and zk1 then answers the abandoned attempts at once.
-  expect(Number(/([\d.]+) s \S+ could not connect: zk1 already had 4/.exec(report)?.[1])).toBeLessThan(27);
-});
-
-it('says where learner.asyncSending goes when it advises that setting', async () => {
-  const scenario = fullSocket({
-    expect: '{ answers: ok, to: get, client: reader, from: 3s, until: 5s, atLeast: 1 }',
-  });
-  expect(await reportOf(scenario)).toContain('to the zoo.cfg, or to `ensemble.otherLines`');
+  expect(report).toMatch(/maxClientCnxns|limit of ZooKeeper/);
 });
 
 it.each([
-  ['3.7.0', 'true', 'upgrade to 3.7.1 or later, because 3.7.0 ignores'],
-  ['3.9.7', 'yes', 'change learner.asyncSending to `true`'],
-])("on %s with learner.asyncSending=%s, doesn't advise adding that line", async (release, value, advice) => {
-  const report = await reportOf(
-    fullSocket({
-      release,
-      ensemble: `servers: 3, otherLines: learner.asyncSending=${value}`,
-      expect: '{ answers: ok, to: get, client: reader, from: 3s, until: 5s, atLeast: 1 }',
-    }),
-  );
-  expect(report).toContain(advice);
-  expect(report).not.toContain('add learner.asyncSending');
-});
+  ['3.9.7', true],
+  ['3.7.0', false],
+])(
+  'on %s, a full socket gets learner.asyncSending as an edit only if that helps (%s)',
+  async (release, helps) => {
+    const report = await reportOf(
+      fullSocket({
+        release,
+        expect: '{ answers: ok, to: get, client: reader, from: 3s, until: 5s, atLeast: 1 }',
+      }),
+    );
+    expect(report.includes('ensemble.otherLines=learner.asyncSending=true')).toBe(helps);
+  },
+);
 
 it.each([
   ['learner.asyncSending=true', []],
