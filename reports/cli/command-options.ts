@@ -138,8 +138,8 @@ const explainingOptions = (command: Command): Command =>
       '--trace-only <words>',
       'trace only these servers and clients, kinds of events, and times: zk1,election,8s..9s',
     )
-    .option('--causes', 'with --real: test the causes of outages and try remedies, which takes further runs')
-    .option('--no-causes', 'skip the further runs that test faults, defects, remedies and upgrades');
+    .option('--causes', 'with --real: try edits of the scenario against a failure, which takes extra runs')
+    .option('--no-causes', 'skip the extra runs that try edits, and that look for defects and upgrades');
 
 export const view = (command: Command): Command =>
   serverOptions(command, 'show a round on real ZooKeeper servers', ['swarm'])

@@ -5,7 +5,7 @@ import { runToEnd } from '../io/run-to-end.ts';
 import type { Seeds } from '../io/seeds.ts';
 import { pairedTest } from '../compare/paired-test.ts';
 import { LEVEL } from '../compare/ranking.ts';
-import { LEFT, SEEDS } from '../series/experiment.ts';
+import { SEEDS, SHORTER } from '../series/experiment.ts';
 import {
   longerSessions,
   type Setting,
@@ -227,7 +227,7 @@ async function betterRuns(
     const tests = goals.map(([of, least]) => {
       const side = (at: 0 | 1): number[] => pairs.map((pair) => Math.min(plan.durationMs, of(pair[at])));
       const test = pairedTest(side(0), side(1));
-      return { ...test, isGain: test.gain > least && test.share >= 1 - LEFT.shorter };
+      return { ...test, isGain: test.gain > least && test.share >= 1 - SHORTER };
     });
     const isShown = tests.some(({ isGain, p }) => isGain && p / 2 <= LEVEL / LOOKS.length);
     if (isShown && LOOKS.includes(pairs.length)) return pairs.map(([changed]) => changed);

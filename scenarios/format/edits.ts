@@ -3,6 +3,8 @@
  * `--config`, `--release`, a token's added faults and the viewer's "What if" are all edits, which the loader applies.
  */
 import { cutList } from '../../sim/kernel/numbers.ts';
+import { SETTING_NAMES, type SettingName } from '../../protocol/settings.ts';
+import { fileKey } from '../../sim/kernel/quantities.ts';
 import { isMap, isScalar, type Node, type YAMLMap } from 'yaml';
 import { type Problem, toProblem } from '../io/problem.ts';
 import { SHAPE_NAMES } from './distribution.ts';
@@ -101,6 +103,13 @@ const RELEASE_KEYS = ['release', 'ensemble.release'];
 /** These keys of `ensemble` survive `--config`, which replaces all others. */
 const BESIDE_ZOO_CFG = ['release', 'initialCounter', 'credentials', 'otherLines'];
 
+/** The server setting to which an edit such as `ensemble.syncLimit=2` gives a value. It overrides `--config` too. */
+export function settingOf(edit: Edit): SettingName | undefined {
+  if (edit.kind !== 'set' || isNull(edit.value)) return undefined;
+  const name = SETTING_NAMES.find((one) => edit.key === `ensemble.${fileKey(one)}`);
+  return name === undefined || BESIDE_ZOO_CFG.includes(name) ? undefined : name;
+}
+
 /** The keys that can't be used together with this one, and that setting it therefore removes. */
 function displacedBy(steps: Steps): readonly Steps[] {
   const key = steps.join('.');
@@ -185,7 +194,7 @@ function cancels(later: Applied, { edit, places }: Applied): boolean {
   if (edit.kind !== 'set' || !origins.includes('flag') || origins.includes('record')) return false;
   const written = places.flatMap((steps) => leavesOf(edit.value, steps).map((leaf) => leaf.steps));
   if (later.edit.kind === 'release') return written.some((steps) => RELEASE_KEYS.includes(steps.join('.')));
-  if (later.edit.kind === 'ensemble')
+  if (later.edit.kind === 'ensemble' && settingOf(edit) === undefined)
     return written.some(([section, key = '']) => section === 'ensemble' && !BESIDE_ZOO_CFG.includes(key));
   const overwritten = [...later.places, ...later.displaced];
   return written.every((steps) => overwritten.some((outer) => isInside(steps, outer)));

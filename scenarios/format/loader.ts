@@ -1,3 +1,4 @@
+import { pick } from 'es-toolkit/object';
 import { nearestWord } from '../../sim/kernel/nearest-word.ts';
 import { versionIn } from '../../protocol/release/release.ts';
 import { isHandWritten, type RunPlan } from '../../sim/model/plan/plan.ts';
@@ -24,7 +25,7 @@ import { FEW_KEYS, validate } from './yaml/validate.ts';
 import { leftOutBy } from './zoo-cfg/objections.ts';
 import { readDocument } from './bases.ts';
 import { editPlan } from './edit-plan.ts';
-import { type Edit, editDocument, releaseOfEdits } from './edits.ts';
+import { type Edit, editDocument, releaseOfEdits, settingOf } from './edits.ts';
 import { type LoadResult, orRefusal, refuse } from './load-result.ts';
 import type { YamlSource } from './yaml/yaml-source.ts';
 import { deploymentKind, type InputFiles } from './ensemble-reader.ts';
@@ -143,7 +144,10 @@ function withOtherEnsemble(
   if (edit === undefined) return loaded;
   const release = releaseOfEdits(edits) ?? (loaded.ok ? loaded.namedRelease : undefined);
   const dataBytes = loaded.ok ? loaded.plan.data?.bytes : undefined;
-  const { config, ...read } = loadEnsemble(edit.config, { version: versionIn(release), dataBytes }, files);
+  const varied = loaded.ok ? edits.flatMap((one) => settingOf(one) ?? []) : [];
+  const settings = loaded.ok ? pick(loaded.plan.ensemble, varied) : {};
+  const launch = { version: versionIn(release), dataBytes, settings };
+  const { config, ...read } = loadEnsemble(edit.config, launch, files);
   if (!loaded.ok || config === undefined)
     return refuse([...read.problems, ...(loaded.ok ? [] : loaded.problems)], read.warnings);
   const isOwn = isOwnScenario(name, loaded.plan, files);

@@ -4,7 +4,7 @@ import type { BehaviourName } from '../../protocol/release/behaviours.ts';
 import { ExternalClient, ExternalClients, NO_PEER } from '../world/process/external/external-clients.ts';
 import type { ExternalPeer } from '../world/process/external/client-proxy.ts';
 import { type ExternalInput, playTape } from '../model/plan/tape.ts';
-import { FaultRunner, type InjectionKey } from '../world/faults/fault-runner.ts';
+import { FaultRunner } from '../world/faults/fault-runner.ts';
 import { type Client, Processes } from '../world/process/processes.ts';
 import { Timeline } from '../world/faults/timeline.ts';
 import { EventQueue } from '../kernel/event-queue.ts';
@@ -46,8 +46,6 @@ export interface ClusterOptions {
   /** The running code of clients, by name. For other clients with code, the plan has a recording of its actions. */
   readonly code?: ReadonlyMap<string, ClientCode> | undefined;
   readonly asked?: Set<BehaviourName> | undefined;
-  /** These faults are not injected. */
-  readonly withheld?: readonly InjectionKey[] | undefined;
   /** Lets the passwords of client code into the run, as in 0.8.0. Never show or save anything of such a run. */
   readonly keepsPasswords?: boolean | undefined;
 }
@@ -116,7 +114,6 @@ export class Cluster {
     this.faults = new FaultRunner(
       { queue, network: this.network, trace, processes: this.processes, supervisor: this.supervisor, random },
       (faults) => kind.dataFaults(faults),
-      options.withheld,
     );
     this.#timeline = new Timeline({
       queue,

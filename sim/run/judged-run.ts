@@ -54,7 +54,7 @@ export interface RunOptions {
   readonly checkEnd?: (tree: readonly ZnodeView[]) => readonly EndCheckPlan[];
 }
 
-interface JudgedRunOptions extends RunOptions, Pick<ClusterOptions, 'withheld' | 'keepsPasswords'> {
+interface JudgedRunOptions extends RunOptions, Pick<ClusterOptions, 'keepsPasswords'> {
   /**
    * Lets the checkers read the trace in batches, which is faster and gives the same verdicts. The run throws if a
    * checker needs the tree of a server as evidence, so the caller must be ready to repeat it without batches.
@@ -135,7 +135,6 @@ export class JudgedRun {
       messages: options.messages,
       code,
       asked,
-      withheld: options.withheld,
       keepsPasswords: options.keepsPasswords,
     });
     if (random instanceof RecordingRandom) random.clock = this.cluster.queue;

@@ -1,4 +1,3 @@
-import type { InjectionKey } from '../world/faults/fault-runner.ts';
 import { fromMs, type Micros, toMs, micros } from '../kernel/time.ts';
 import { ExpiredSessions } from '../judge/metrics/expired-sessions.ts';
 import { overloadsOf } from '../judge/metrics/load/overloads.ts';
@@ -8,11 +7,10 @@ import type { FaultResult, RunResult } from '../model/trace/result.ts';
 import { JudgedRun } from './judged-run.ts';
 import { RunSummary } from './run-summary.ts';
 
-/** A run that differs from another one in its plan, in its seed, or in the faults that it withholds. */
+/** A run that differs from another one in its plan or in its seed. */
 export interface WhatIf {
   readonly plan: RunPlan;
   readonly seed?: string;
-  readonly withheld?: readonly InjectionKey[];
   /** The run ends at this time, or else with its fault phase. */
   readonly untilMs?: number;
   /** The run is cut short after this many events, because clients may do far more once an outage or a delay is gone. */
@@ -46,7 +44,7 @@ export class ServiceRun {
   readonly #untilMs: number;
   readonly #maxEvents: number;
 
-  constructor({ plan, seed, withheld, untilMs = Infinity, maxEvents = Infinity }: WhatIf, usualSeed: string) {
+  constructor({ plan, seed, untilMs = Infinity, maxEvents = Infinity }: WhatIf, usualSeed: string) {
     this.#untilMs = Math.min(untilMs, plan.durationMs);
     this.#maxEvents = maxEvents;
     this.#sessions = new ExpiredSessions(plan, (one, other) => this.outages.splitBrains.areApart(one, other));
@@ -54,7 +52,6 @@ export class ServiceRun {
     this.#run = new JudgedRun(plan, seed ?? usualSeed, {
       sinks: [this.#sessions, this.#summary],
       checkers: false,
-      withheld,
     });
     this.outages = new Outages(this.#run.cluster);
     this.#run.cluster.trace.addSink(this.outages);

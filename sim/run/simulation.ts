@@ -90,7 +90,7 @@ export class Simulation {
   constructor(
     plan: RunPlan,
     seed: string,
-    options: SimulationOptions & Pick<ClusterOptions, 'withheld' | 'keepsPasswords'> = {},
+    options: SimulationOptions & Pick<ClusterOptions, 'keepsPasswords'> = {},
   ) {
     this.#plan = plan;
     this.#seed = seed;

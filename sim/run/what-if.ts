@@ -8,9 +8,9 @@ const NO_OUTAGES = { outages: [], readOutages: [] };
 
 /** Starts a run that differs from another one. `advance` returns its result when it is over, and undefined before. */
 export function startWhatIf(whatIf: WhatIf, usualSeed: string): Pick<ServiceRun, 'advance'> {
-  const { plan, seed = usualSeed, judges, withheld, maxEvents = Infinity } = whatIf;
+  const { plan, seed = usualSeed, judges, maxEvents = Infinity } = whatIf;
   if (judges === undefined) return new ServiceRun(whatIf, usualSeed);
-  const simulation = new Simulation(plan, seed, { checkers: false, slices: false, withheld });
+  const simulation = new Simulation(plan, seed, { checkers: false, slices: false });
   const { queue } = simulation.cluster;
   const cutShort = {
     ...NO_OUTAGES,

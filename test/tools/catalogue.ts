@@ -87,11 +87,6 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
     usage: '[--since COMMIT] [--time 5m] [PATH[:LINES]…]',
     command: script('tools/verdict-mutants/main'),
   },
-  causes: {
-    does: 'holds the causes, remedies and sentences of random runs against further runs, by default 1..100',
-    usage: '[A..B [--verbose]]',
-    command: script('tools/causes/main'),
-  },
   properties: {
     does: 'runs the tests with new random values for the properties',
     usage: '[FILE…]',

@@ -1,4 +1,5 @@
 /** The parts from which each command makes its overview. */
+import { trialSentence } from '../../text/explanations/trial-text.ts';
 import { grouped } from '../../../sim/kernel/numbers.ts';
 import type { Count, Fact, Group, Overview, Row, Spread, Tone } from '../../page/overview/overview.ts';
 import { printable, shortened } from '../../text/layout/display-width.ts';
@@ -24,7 +25,7 @@ export const findingRow = (finding: Finding): Omit<Row<never>, 'cells'> => ({
   tone: toneOf(finding),
   name: asPrinted(finding.subject),
   text: asPrinted(titleOf(finding)),
-  next: (finding.next ?? []).map(asPrinted),
+  next: [...(finding.trials ?? []).map(trialSentence), ...(finding.next ?? [])].map(asPrinted),
   repeat: finding.repeat,
   defects: finding.defects,
 });

@@ -20,12 +20,14 @@ export function trialParagraphs({ remedies, otherEdits = [] }: Trials): readonly
   if (remedies.length === 0)
     return others === 0 ? [] : [{ text: `${counted(others, 'edit')} didn't help (see --json).`, items: [] }];
   const round = remedies[0]?.base.round === undefined ? '' : ` in round ${remedies[0].base.round}`;
+  const added = remedies.find((trial) => flagsOf(trial) !== undefined);
+  const codeOf = (trial: Trial): string =>
+    (trial.tried.range === added?.tried.range ? flagsOf(trial) : undefined) ?? commandOf(trial);
   const results = [...groupBy(remedies, ({ tried }) => resultText(tried))].map(([result, same]) => ({
     text: `With ${same.length === 1 ? 'this edit' : 'any one of these edits'}${round}, ${result}:`,
-    items: same.map((trial) => ({ code: flagsOf(trial) ?? commandOf(trial), note: replacedText(trial) })),
+    items: same.map((trial) => ({ code: codeOf(trial), note: replacedText(trial) })),
   }));
   const rest = others === 0 ? [] : [`${counted(others, 'other edit')} didn't help.`];
-  const added = remedies.find((trial) => flagsOf(trial) !== undefined);
   const save = added?.base.isUnsaved === true ? 'save the scenario and add the edit' : 'add it';
   const text = [...rest, ...(added ? [`To run an edit, ${save} to:`] : [])].join(' ');
   const items = added ? [{ code: commandOf({ ...added, edit: { vary: [] } }) }] : [];
@@ -110,6 +112,10 @@ function figureText(tried: TrialResult): string | undefined {
   const rest = of === 'expectation' ? `, and ${still}` : '';
   return `${FIGURES[figure]} ${times} with ${seedsText(tried)} (${time(beforeMs)} in this run)${rest}`;
 }
+
+/** A paragraph on one line, for a table cell. */
+export const trialSentence = ({ text, items }: TrialParagraph): string =>
+  [text, items.map(({ code }) => code).join(' or ')].join(' ').trim();
 
 const INDENT = '  ';
 /** A note gets a line of its own if the flags leave it fewer columns than this. */

@@ -1,4 +1,5 @@
 /** What the explained run and the user's document offer for choosing edits. A wrong guess only costs a rerun. */
+import { maxBy } from 'es-toolkit/array';
 import type { CauseId } from '../../../sim/model/catalogues/causes.ts';
 import type { ClientPlan } from '../../../sim/model/plan/client-plan.ts';
 import type { RunPlan } from '../../../sim/model/plan/plan.ts';
@@ -6,7 +7,7 @@ import type { ChainLink } from '../../../sim/model/trace/chain.ts';
 import { type Obstacle, type RunResult, timeIn } from '../../../sim/model/trace/result.ts';
 import type { WaitPart, WaitReason, WaitSetting } from '../../../sim/model/trace/wait.ts';
 import type { YamlSource } from '../../format/yaml/yaml-source.ts';
-import type { Failure } from './failures.ts';
+import { type Failure, groupOf } from './failures.ts';
 import type { Subject } from './reruns.ts';
 
 /** An edit to try, as values of `--vary`. Once an edit helps, the others with its topic are skipped. */
@@ -72,9 +73,9 @@ export class Clues {
     return this.parts.some((part) => reasons.some((one) => one === part.why || one === part.setting?.name));
   }
 
-  /** Whether the servers spent much of the outage in these states. */
+  /** Whether the servers spent much of the outage in these states. A chain without one takes the run's longest. */
   stoodIn(...obstacles: readonly Obstacle[]): boolean {
-    const { outage } = this.failure;
+    const { outage = maxBy([...this.result.outages], ({ ms }) => ms) } = this.failure;
     return (
       outage !== undefined &&
       timeIn(outage, ...obstacles) >= Math.max(LONG_PHASE.ms, LONG_PHASE.share * outage.ms)
@@ -82,7 +83,9 @@ export class Clues {
   }
 
   hasCause(...ids: readonly CauseId[]): boolean {
-    return [...this.links.map(({ cause }) => cause), this.failure.outage?.limit?.id].some(
+    const { chain, outage } = this.failure;
+    const causes = [...(chain?.suspects ?? []), outage?.limit].map((cause) => cause?.id);
+    return [...this.links.map(({ cause }) => cause), ...causes].some(
       (id) => id !== undefined && ids.includes(id),
     );
   }
@@ -107,7 +110,7 @@ export class Clues {
     const plans = new Map(this.plan.clients.map((client) => [client.name, client]));
     const found = new Map<string, WrittenClient>();
     for (const name of names.filter((one) => one !== undefined)) {
-      const entry = written.get(name) ?? written.get(name.replace(/-\d+$/, ''));
+      const entry = written.get(name) ?? written.get(groupOf(name));
       const plan = plans.get(name);
       if (entry && plan && !found.has(entry.key)) found.set(entry.key, { ...entry, plan });
     }

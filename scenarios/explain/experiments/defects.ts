@@ -24,14 +24,22 @@ export function* defectTrial(trials: FailureTrials): Test<{ defect: string; tria
     vary: [],
     release: withoutDefects(plan.release ?? '', defects),
   });
-  let defects = removableDefectsOf(plan);
-  if (defects.length === 0 || !helps(yield* trials.screen(without(defects)))) return undefined;
-  // Removing a defect shifts the timing, which may help one seed by chance. The search isn't worth its runs then.
-  if ((yield* trials.run(without(defects))).trial === undefined) return undefined;
-  while (defects.length > 1) {
-    const half = defects.slice(0, defects.length >> 1);
-    defects = (yield* trials.run(without(half))).trial ? half : defects.slice(half.length);
+  const known = removableDefectsOf(plan);
+  if (known.length === 0 || !helps(yield* trials.screen(without(known)))) return undefined;
+  trials.forgetRarity();
+  // A search with one seed is quick, but is misled if removing a defect only shifts the timing. Then all seeds decide.
+  for (const isQuick of [true, false]) {
+    let defects = known;
+    while (defects.length > 1) {
+      const half = defects.slice(0, defects.length >> 1);
+      const effect = isQuick
+        ? yield* trials.screen(without(half))
+        : (yield* trials.run(without(half))).effect;
+      defects = helps(effect) ? half : defects.slice(half.length);
+    }
+    const { trial } = yield* trials.run(without(defects));
+    if (trial !== undefined) return { defect: defects.join(), trial };
+    if ((yield* trials.run(without(known))).trial === undefined) break;
   }
-  const { trial } = yield* trials.run(without(defects));
-  return trial && { defect: defects.join(), trial };
+  return undefined;
 }

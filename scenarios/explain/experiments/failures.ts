@@ -3,7 +3,13 @@ import { defined } from '../../../protocol/assert.ts';
 import type { Expectation, RunPlan } from '../../../sim/model/plan/plan.ts';
 import type { Service } from '../../../sim/run/service-run.ts';
 import type { Chain } from '../../../sim/model/trace/chain.ts';
-import { endOf, type Outage, type OutageKind, type RunResult } from '../../../sim/model/trace/result.ts';
+import {
+  endOf,
+  MAX_STARTUP_MS,
+  type Outage,
+  type OutageKind,
+  type RunResult,
+} from '../../../sim/model/trace/result.ts';
 import type { TrialResult } from '../../../sim/model/trace/trial.ts';
 
 /** The part of a run that trials look at. Both the explained run and a rerun have it. */
@@ -31,13 +37,18 @@ interface Figure {
   readonly ms: number;
   /** Infinity if the run didn't measure the time to its end. */
   readonly msIn: (run: Observed) => number;
+  /** Whether the run was still starting when the explained outage began, so that the two can't be compared. */
+  readonly startsLate?: (run: Observed) => boolean;
 }
+
+/** `crowd` for `crowd-2`. Chance decides which member of a group has a failure, so trials look at all of them. */
+export const groupOf = (client: string): string => client.replace(/-\d+$/, '');
 
 export const lostSession = (chain: Chain, name: string): Failure => ({
   of: 'session',
   chain,
   victims: [name],
-  isIn: (run) => run.expiredSessions.some(({ client }) => client === name),
+  isIn: (run) => run.expiredSessions.some(({ client }) => groupOf(client) === groupOf(name)),
 });
 
 export function longOutage(chain: Chain, outage: Outage, kind: OutageKind): Failure {
@@ -95,22 +106,19 @@ function slowestReply(wanted: Expectation, result: RunResult, chain: Chain | und
   return Math.abs(msIn(result) - chain.wait.ms) < 1 ? { name, ms: msIn(result), msIn } : undefined;
 }
 
-/**
- * The longest outage of the same client, or of the ensemble, that overlaps `outage`. If the first start lasts into
- * that time, the edit has only traded the outage for a late start, so it counts as endless.
- */
+/** The longest outage of the client's group, or of the ensemble, that overlaps `outage`. */
 function lengthOf(outage: Outage, kind: OutageKind): Figure {
   const [client] = victimsOf(outage);
   const overlaps = (one: Outage): boolean =>
-    (client === undefined ? one.ensemble : one.clients.includes(client)) &&
+    (client === undefined ? one.ensemble : one.clients.some((name) => groupOf(name) === groupOf(client))) &&
     one.fromMs < endOf(outage) &&
     outage.fromMs < endOf(one);
-  const msIn = (run: Observed): number =>
-    run.starts?.[kind].some(overlaps) === true
-      ? Infinity
-      : Math.max(
-          0,
-          ...run[kind].filter(overlaps).map(({ ms, toMs }) => (toMs === undefined ? Infinity : ms)),
-        );
-  return { name: 'outage', ms: outage.ms, msIn };
+  const isStart = (one: Outage): boolean => one.fromMs <= MAX_STARTUP_MS;
+  const startsLate = (run: Observed): boolean =>
+    !isStart(outage) &&
+    [...(run.starts?.[kind] ?? []), ...run[kind]].some((one) => isStart(one) && overlaps(one));
+  const lengthsIn = (run: Observed): number[] =>
+    run[kind].filter(overlaps).map(({ ms, toMs }) => (toMs === undefined ? Infinity : ms));
+  const msIn = (run: Observed): number => (startsLate(run) ? Infinity : Math.max(0, ...lengthsIn(run)));
+  return { name: 'outage', ms: outage.ms, msIn, startsLate };
 }

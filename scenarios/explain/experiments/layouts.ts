@@ -1,6 +1,7 @@
 /** Edits that change which servers vote, where they run, and which of them leads. */
 import { definitionOf } from '../../../sim/model/catalogues/fault-kinds.ts';
 import { timeText } from '../../../sim/kernel/quantities.ts';
+import { isRestart } from '../../../sim/model/plan/fault-plan.ts';
 import { candidatesOf } from '../../format/first-leader.ts';
 import { type Candidate, type Clues, setting } from './clues.ts';
 import { flowText } from './trials.ts';
@@ -97,9 +98,12 @@ function spreadVoters(clues: Clues): readonly string[] {
 function moreVoters(clues: Clues): readonly string[] {
   const { ensemble, timeline } = clues.plan;
   const written = clues.at('ensemble.servers');
-  // New voters would be on neither side of a partition, and in no rollout. They would help only for that reason.
+  // New voters would be on neither side of a partition, and in no rollout or upgrade. Only that would help.
   const sparesThem = timeline.some(
-    ({ fault }) => definitionOf(fault.kind).targetKind === 'groups' || fault.kind === 'rollout',
+    ({ fault }) =>
+      definitionOf(fault.kind).targetKind === 'groups' ||
+      fault.kind === 'rollout' ||
+      (isRestart(fault) && (fault.release ?? fault.members) !== undefined),
   );
   if (written === undefined || sparesThem || ensemble.groups !== undefined) return [];
   const { length } = ensemble.servers;

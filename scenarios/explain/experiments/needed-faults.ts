@@ -2,7 +2,7 @@
  * Finds the entries of the timeline that a failure needs, by deleting them.
  *
  * The suspects are the faults that the trace shows on the way to the failure, and the last other ones. Each is deleted
- * alone. If none is needed, they're deleted together, because they may mask each other.
+ * alone. Those that change nothing are then deleted together, because they may mask each other.
  *
  * Example: a crash takes a voter away, a partition then cuts off another, and a pause delays the election afterwards.
  * The outage is gone without the crash or without the partition, so both are `needed`. Without the pause it's only
@@ -68,10 +68,8 @@ export function* testFaults(suspects: readonly Suspect[], trials: FailureTrials)
     if (effect !== 'unknown') tested.set(suspect, trial?.tried.ms === 0 ? 'needed' : TESTED[effect]);
     if (trial !== undefined) found.push(trial);
   }
-  if ([...tested.values()].includes('needed')) return { tested, trials: found };
-  const masked = yield* faultsBehind([...tested.keys()], (some): Test<Effect> =>
-    trials.screen(without(some)),
-  );
+  const rest = [...tested].flatMap(([suspect, how]) => (how === 'none' ? suspect : []));
+  const masked = yield* faultsBehind(rest, (some): Test<Effect> => trials.screen(without(some)));
   const { trial } = masked.length === 0 ? { trial: undefined } : yield* trials.run(without(masked), true);
   if (trial === undefined) return { tested, trials: found };
   for (const suspect of masked) tested.set(suspect, 'oneOf');

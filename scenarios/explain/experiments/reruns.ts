@@ -3,6 +3,7 @@ import type { RunPlan } from '../../../sim/model/plan/plan.ts';
 import type { RunResult } from '../../../sim/model/trace/result.ts';
 import { editWords, type TrialEdit } from '../../../sim/model/trace/trial.ts';
 import type { Service, WhatIf } from '../../../sim/run/service-run.ts';
+import { withAddresses } from '../../../sim/world/faults/timeline.ts';
 import type { Budget, Search } from '../../series/experiment.ts';
 import type { TrialInput } from './input.ts';
 
@@ -53,20 +54,30 @@ export class Reruns {
     return Math.ceil(Math.min(this.#allowance, this.#budget.left) / this.#cost);
   }
 
-  /** Undefined if the loader refuses the edit, if the budget is used up, or if the rerun had to be cut short. */
+  /** Undefined if the loader refuses the edit, if the budget is used up, or if the rerun says nothing. */
   *run(edit: TrialEdit, seed: string): Test<Service | undefined> {
     const words = editWords(edit).join(' ');
     const key = `${seed} ${words}`;
     if (this.#runs.has(key) || this.affordable <= 0) return this.#runs.get(key);
     if (!this.#plans.has(words)) this.#plans.set(words, this.subject.input.load(edit));
     const plan = this.#plans.get(words);
-    if (plan === undefined) return undefined;
+    // With `--config`, other timeouts can stretch a built-in scenario, whose faults then aren't the same any more.
+    if (plan?.durationMs !== this.subject.plan.durationMs) return undefined;
     const run = yield { ...this.#common, plan, seed };
     const cost = this.#costOf(run);
     this.#budget.left -= cost;
     this.#allowance -= cost;
     if (words === '') this.#cost = cost;
-    this.#runs.set(key, run.isCutShort ? undefined : run);
+    this.#runs.set(key, run.isCutShort || (words !== '' && this.#sparesFault(plan, run)) ? undefined : run);
     return this.#runs.get(key);
+  }
+
+  /** Whether a fault that's still in the timeline no longer fires. The rerun then differs in more than the edit. */
+  #sparesFault(plan: RunPlan, run: Service): boolean {
+    const idle = new Set(withAddresses(plan.timeline).map(({ address }) => address));
+    for (const { key } of run.faults) idle.delete(key?.address ?? NaN);
+    return this.subject.result.faults.some(
+      ({ key, atMs }) => atMs < run.untilMs && idle.has(key?.address ?? NaN),
+    );
   }
 }

@@ -22,7 +22,7 @@ import { FailureTrials, isCertain } from './trials.ts';
 const MAX_TRIALS = 4;
 const MAX_SETTINGS = 2;
 /** The reruns that one failure may cost, apart from those for its faults. A failure of chance needs more seeds. */
-const RERUNS = { certain: 9, chancy: 16, perFault: 2, ofDefect: 20 };
+const RERUNS = { certain: 9, chancy: 16, perFault: 2, ofDefect: 48 };
 /** A small scenario may use this many events, whatever number of reruns that is. They take a fraction of a second. */
 const MIN_EVENTS = 200_000;
 

@@ -66,7 +66,16 @@ const LIMITS: readonly Row[] = [
     ),
   ({ failure: { wanted } }) =>
     wanted?.kind === 'answers' && wanted.result === 'QUOTAEXCEEDED' && ofEnsemble('enforceQuota', true),
-  (clues) => clues.hasCause('cannotStart') && ofEnsemble('trustEmptySnapshot', true),
+  (clues) =>
+    clues.hasCause('cannotStart') &&
+    clues
+      .entries('timeline')
+      .filter(({ value }) => 'release' in value)
+      .map(({ key, value }) =>
+        setting({
+          [`${key}.settings`]: flowText({ ...(value.settings as object), trustEmptySnapshot: true }),
+        }),
+      ),
 ];
 
 const SERVERS: readonly Row[] = [
@@ -149,6 +158,14 @@ const PLATFORM: readonly Row[] = [
       { 'dns.negativeCache': '1s' },
       { 'dns.cache': '1s', 'dns.negativeCache': '1s' },
     ].map((values) => ({ ...setting(values), topic: 'dns' })),
+  // People often write a power loss when they mean a deleted pod, whose connections close at once.
+  (clues) =>
+    clues.plan.dns !== undefined &&
+    clues
+      .entries('timeline')
+      .flatMap(({ key, value: { crash, power, ...rest } }) =>
+        power === 'lost' ? setting({ [key]: flowText({ ...rest, deletePod: crash }) }) : [],
+      ),
   (clues) =>
     clues.plan.dns !== undefined &&
     clues.hasCause('unresolved') &&
@@ -260,6 +277,6 @@ const STEPS: readonly Row[] = [
 
 /** The edits that the clues point to. Those at the root of a failure come before those that only outlast its fault. */
 export const settingEdits = (clues: Clues): Edits =>
-  [...LIMITS, ...SERVERS, ...PLATFORM, ...CLIENTS, ...STEPS]
+  [...LIMITS, ...PLATFORM, ...SERVERS, ...CLIENTS, ...STEPS]
     .flatMap((row) => row(clues) || [])
     .filter(({ vary }) => vary.length > 0);

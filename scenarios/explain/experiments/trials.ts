@@ -11,6 +11,7 @@ import { editWords, type ReplacedValue, type Trial, type TrialEdit } from '../..
 import { publicValue } from '../../format/public-value.ts';
 import { nodeAt } from '../../format/yaml/tree-edits.ts';
 import type { YamlSource } from '../../format/yaml/yaml-source.ts';
+import { SHORTER } from '../../series/experiment.ts';
 import type { Failure, Observed } from './failures.ts';
 import { NO_EDIT } from './input.ts';
 import type { Reruns, Test } from './reruns.ts';
@@ -21,7 +22,7 @@ const MAX_SEEDS = 24;
 /** A failure that fewer than one in this many seeds have is too rare to tell an edit's effect from luck. */
 const RARE = 8;
 /** The share of the failing seeds that may still fail, and the share of a time that may remain, if an edit helps. */
-const LEFT = { seeds: 1 / 4, outage: 4 / 5, latency: 3 / 5 };
+const LEFT = { seeds: 1 / 3, outage: SHORTER, latency: 3 / 5 };
 
 /** `removes`: the failure is gone. `eases`: its time is shorter. `unknown`: the edit didn't run, or tested nothing. */
 export type Effect = 'removes' | 'eases' | 'none' | 'unknown';
@@ -77,6 +78,11 @@ export class FailureTrials {
     return { effect, trial: { text, edit, base, replaces, tried: this.#resultOf(after) } };
   }
 
+  /** Lets the next trial look for failing seeds again if the last budget found too few. */
+  forgetRarity(): void {
+    if (this.#baseline?.isRare === true) this.#baseline = undefined;
+  }
+
   /** Stops at the first seed after which the edit can't help any more. */
   *#measure(edit: TrialEdit, before: readonly SeedRun[]): Test<{ effect: Effect; after: SeedRun[] }> {
     const after: SeedRun[] = [];
@@ -122,7 +128,7 @@ export class FailureTrials {
     while (this.#failed(runs) < wanted && runs.length + 1 <= Math.min(most, RARE * this.#failed(runs))) {
       const seed = String(next++);
       const run = yield* this.reruns.run(NO_EDIT, seed);
-      if (run === undefined) break;
+      if (run === undefined || this.failure.figure?.startsLate?.(run) === true) break;
       runs.push({ seed, run });
     }
     const isRare = this.#failed(runs) < Math.min(FAILING_SEEDS.certain, runs.length);

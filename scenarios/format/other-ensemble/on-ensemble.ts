@@ -1,5 +1,5 @@
 /** Applies the `ensemble` edit, which `--config` makes, to a loaded scenario. */
-import { xorBy, zip } from 'es-toolkit/array';
+import { union, xorBy, zip } from 'es-toolkit/array';
 import { parseDocument } from 'yaml';
 import type { EnsembleConfig } from '../../../protocol/config.ts';
 import { pairsIn } from '../../../protocol/other-lines.ts';
@@ -7,7 +7,7 @@ import { counted } from '../../../sim/kernel/numbers.ts';
 import type { RunPlan } from '../../../sim/model/plan/plan.ts';
 import { partyNamesOf } from '../../../sim/model/plan/text/names.ts';
 import { toProblem } from '../../io/problem.ts';
-import { cancelledBy, type Edit } from '../edits.ts';
+import { cancelledBy, type Edit, settingOf } from '../edits.ts';
 import { environmentLines } from '../environment.ts';
 import { candidatesOf, ledBy } from '../first-leader.ts';
 import { type LoadedScenario, type LoadResult, refuse } from '../load-result.ts';
@@ -62,7 +62,12 @@ export function onEnsemble(
       ...(tagged && { release: tagged, ownRelease: tagged }),
       ...leftOutBy(ofFiles),
     }),
-    statedSettings: read.files?.[0].statedSettings,
+    statedSettings:
+      read.files &&
+      union(
+        read.files[0].statedSettings,
+        edits.flatMap((one) => settingOf(one) ?? []),
+      ),
     warnings: [...ofFiles, ...loaded.warnings, ...notes],
     ...(tagged && { namedRelease: tagged }),
   };

@@ -1,41 +1,18 @@
-/** The catalogue of what an operator can change against a cause. `scenarios/explain/experiments` tries them in runs. */
-import { grouped } from '../../kernel/numbers.ts';
+/** The catalogue of what an operator can change against a cause. `check`, `logs` and the manual name these. */
 import { type ProcedureId, PROCEDURES } from './procedures.ts';
-
-/** A remedy with the scenario's own value of the setting, and the new one. A change without a number has neither. */
-export interface RemedyValues {
-  readonly id: RemedyId;
-  readonly from?: number | undefined;
-  readonly to?: number | undefined;
-}
 
 interface RemedyDefinition {
   /** A sentence in the imperative, without its full stop. */
   readonly action: string;
-  /** The unit of `from` and `to`, if the name of the setting does not tell it. */
-  readonly unit?: string;
-  /** The drawback of the change, as a whole sentence. */
-  readonly price?: string;
-  /** How to try the change in a scenario, if a scenario has no setting that `action` names. */
-  readonly inScenario?: string;
   /** The steps by which to make the change without losing data, if it touches the data of real servers. */
   readonly procedure?: ProcedureId;
 }
 
 const CATALOGUE = {
-  lowerSyncLimit: {
-    action: 'Lower syncLimit',
-    unit: 'ticks',
-    price: 'But then a shorter pause of the leader causes an election.',
-  },
-  raiseSyncLimit: {
-    action: 'Raise syncLimit',
-    unit: 'ticks',
-    price: 'But then a silent leader is replaced later.',
-  },
-  raiseInitLimit: { action: 'Raise initLimit', unit: 'ticks' },
+  lowerSyncLimit: { action: 'Lower syncLimit' },
+  raiseSyncLimit: { action: 'Raise syncLimit' },
+  raiseInitLimit: { action: 'Raise initLimit' },
   lessData: { action: 'Keep half as much data' },
-  fasterDisks: { action: 'Raise the throughput of the disks', unit: 'MB/s' },
   freeSpace: {
     action: 'Keep space free on the disk, and set autopurge.purgeInterval',
     procedure: 'autopurge',
@@ -43,42 +20,22 @@ const CATALOGUE = {
   trustEmptySnapshot: {
     action: 'Set snapshot.trust.empty=true for the first start',
     procedure: 'trustEmpty',
-    price:
-      'But do so only after an upgrade from 3.4 to 3.5.7 or later, because it also hides the loss of all snapshots.',
   },
   moreVoters: { action: 'Raise the number of voters', procedure: 'addServers' },
   sameWeights: { action: 'Give all voters the same weight' },
-  restartSooner: {
-    action: 'Let a supervisor restart a server 1 s after its end',
-    inScenario: 'In the scenario, give the crash `restartAfter: 1s`.',
-  },
+  restartSooner: { action: 'Let a supervisor restart a server 1 s after its end' },
   parallelStart: {
     action:
       'Set podManagementPolicy to Parallel, for which the StatefulSet must be created anew (`kubectl delete --cascade=orphan` keeps its pods)',
   },
-  probePortOnly: {
-    action: 'Let the startup and liveness probes only open the client port',
-    price: 'But then no probe ends a process that hangs.',
-  },
+  probePortOnly: { action: 'Let the startup and liveness probes only open the client port' },
   waitForServing: { action: 'Roll out one server at a time, and wait until it serves' },
   allServers: { action: 'Put all servers into the connect string' },
-  shorterSession: {
-    action: 'Lower the session timeout',
-    unit: 'ms',
-    price: 'But then a shorter pause of the client ends its session.',
-  },
-  longerSession: {
-    action: 'Raise the session timeout',
-    unit: 'ms',
-    price: 'But then the ephemeral znodes of a dead client stay longer.',
-  },
-  raiseMaxSessionTimeout: {
-    action: 'Raise maxSessionTimeout and the session timeout',
-    unit: 'ms',
-    price: 'But then the ephemeral znodes of a dead client stay longer.',
-  },
-  raiseClientMaxBuffer: { action: 'Raise jute.maxbuffer on the client', unit: 'bytes' },
-  raiseServerMaxBuffer: { action: 'Raise jute.maxbuffer on all servers and clients', unit: 'bytes' },
+  shorterSession: { action: 'Lower the session timeout' },
+  longerSession: { action: 'Raise the session timeout' },
+  raiseMaxSessionTimeout: { action: 'Raise maxSessionTimeout and the session timeout' },
+  raiseClientMaxBuffer: { action: 'Raise jute.maxbuffer on the client' },
+  raiseServerMaxBuffer: { action: 'Raise jute.maxbuffer on all servers and clients' },
   raiseMaxClientCnxns: { action: 'Raise maxClientCnxns' },
   restartClient: { action: 'Restart the client, so that it forgets its zxid' },
   newSession: { action: 'Let the client open a new session when its old one has expired' },
@@ -87,7 +44,7 @@ const CATALOGUE = {
   lowerDnsCaches: { action: 'Lower networkaddress.cache.ttl and networkaddress.cache.negative.ttl to 1 s' },
   // This corrects the scenario, and changes nothing for the operator.
   deletePod: { action: 'If you mean a deleted pod, write `deletePod` instead of `crash` with `power: lost`' },
-  // The following remedies repair a zoo.cfg or a deployment. No run tries them.
+  // The following remedies repair a zoo.cfg or a deployment.
   ownFolders: { action: 'Give each server a dataDir and a dataLogDir of its own', procedure: 'splitFolders' },
   lastingFolders: { action: 'Keep the data in a folder such as /var/lib/zookeeper', procedure: 'moveData' },
   ownPorts: { action: 'Use each port only once on a machine' },
@@ -139,13 +96,6 @@ const CATALOGUE = {
 export type RemedyId = keyof typeof CATALOGUE;
 
 export const REMEDIES: Readonly<Record<RemedyId, RemedyDefinition>> = CATALOGUE;
-
-/** `Lower syncLimit from 5 to 2 ticks`. */
-export function remedyAction({ id, from, to }: RemedyValues): string {
-  const { action, unit } = REMEDIES[id];
-  if (from === undefined || to === undefined) return action;
-  return `${action} from ${grouped(from)} to ${grouped(to)}${unit === undefined ? '' : ` ${unit}`}`;
-}
 
 /** The action and its procedure, in whole sentences. */
 export function remedyAdvice(id: RemedyId): string {

@@ -77,9 +77,6 @@ export type FaultWith<Name extends string> = {
   [Kind in FaultKind]: Name extends keyof FaultOf<Kind> ? FaultOf<Kind> : never;
 }[FaultKind];
 
-/** A fault that does nothing. It stands in for a fault that a rerun leaves out. */
-export const NO_FAULT: Fault = { kind: 'resume', target: [] };
-
 /** The targets of a fault, in the sides that it separates. A fault that separates nothing has one side at most. */
 export function sidesOf(fault: Fault): readonly (readonly Target[])[] {
   if ('groups' in fault) return fault.groups;

@@ -58,7 +58,7 @@ export interface ChainLink {
   /** If the link is a fault, a limit or another entry of the catalogue of causes: its id there. */
   readonly cause?: CauseId;
   /**
-   * What deleting this fault's entry from the timeline did. `needed`: the failure is gone. `oneOf`: it's gone only if
+   * What deleting this fault's entry from the timeline did. `needed`: the failure is gone. `oneOf`: it helps only if
    * the other `oneOf` faults are deleted too. `prolongs`: the wait is shorter. Missing if no trial showed an effect.
    */
   readonly tested?: 'needed' | 'oneOf' | 'prolongs';

@@ -3,7 +3,7 @@ import { MAX_SERVERS } from '../../../protocol/ids.ts';
 import type { Server } from '../process/server.ts';
 import { ENVIRONMENT, type Party } from '../../model/trace/party.ts';
 import { definitionOf, type FaultKind, type DataFaultKind } from '../../model/catalogues/fault-kinds.ts';
-import { type FaultOf, isOfCall, NO_FAULT, type TimelineEntry } from '../../model/plan/fault-plan.ts';
+import { type FaultOf, isOfCall, type TimelineEntry } from '../../model/plan/fault-plan.ts';
 import { type Micros, micros } from '../../kernel/time.ts';
 import type { KeyedDraws } from '../../kernel/keyed-draws.ts';
 import {
@@ -61,7 +61,6 @@ export class FaultRunner {
   /** The `failCall` and `hangCall` entries that have begun to wait for their call. */
   readonly aimed = new Set<TimelineEntry>();
   #aims = 0;
-  readonly #withheld: readonly InjectionKey[];
   readonly #context: FaultContext;
   readonly #handlers: FaultHandlers;
   readonly #draws: KeyedDraws;
@@ -72,13 +71,7 @@ export class FaultRunner {
   /** The targets of the last `healOnly`. Later faults that would harm these servers are skipped. */
   #spared: readonly Party[] = [];
 
-  /** The `withheld` faults are not injected, so a comparison with the full run shows what they have caused. */
-  constructor(
-    context: FaultContext,
-    dataFaults: (context: FaultContext) => FaultHandlers<DataFaultKind>,
-    withheld: readonly InjectionKey[] = [],
-  ) {
-    this.#withheld = withheld;
+  constructor(context: FaultContext, dataFaults: (context: FaultContext) => FaultHandlers<DataFaultKind>) {
     this.#context = context;
     this.#draws = context.random.key('faults');
     this.#handlers = {
@@ -117,8 +110,7 @@ export class FaultRunner {
    */
   aim(entry: TimelineEntry, key: InjectionKey, cause: string, emitter?: Party): Aims | undefined {
     const { fault } = entry;
-    if (!isOfCall(fault) || !this.#context.processes.traits.makesCalls || this.#isWithheld(key))
-      return undefined;
+    if (!isOfCall(fault) || !this.#context.processes.traits.makesCalls) return undefined;
     const resolver = this.#targetsOf(key, emitter);
     const targets = resolver.servers(fault.target);
     if (targets.length === 0) return undefined;
@@ -162,13 +154,11 @@ export class FaultRunner {
   }
 
   #inject(
-    planned: TimelineEntry,
+    entry: TimelineEntry,
     key: InjectionKey,
     cause: string,
     resolver: TargetResolver,
   ): ActiveFault | undefined {
-    // A withheld fault is still traced. Otherwise faults that wait for its event would vanish, and it would be blamed.
-    const entry = this.#isWithheld(key) ? { ...planned, fault: NO_FAULT } : planned;
     const { kind } = entry.fault;
     const prepared = prepare(this.#handlers, kind, entry.fault, resolver);
     const { targets, sides, whyIdle, connected } = prepared;
@@ -194,10 +184,6 @@ export class FaultRunner {
     const active = { entry, prepared, undo, injection };
     this.#active.add(active);
     return active;
-  }
-
-  #isWithheld({ address, repetition }: InjectionKey): boolean {
-    return this.#withheld.some((one) => one.address === address && one.repetition === repetition);
   }
 
   /** Has no effect on a fault that has ended already. */

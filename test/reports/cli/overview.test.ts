@@ -30,7 +30,7 @@ expect: [{ outage: { atMost: 5s } }]
       disk: { 'p.yaml': paused },
     });
     const [remedy] = overviewIn(files.get('p.html')).groups[0]?.rows[0]?.next ?? [];
-    expect(remedy).toMatch(/^Lower syncLimit/);
+    expect(remedy).toMatch(/^With this edit, .*: --vary ensemble\.syncLimit=2$/);
     expect(stdout.replace(/\s+/g, ' ')).toContain(remedy);
     expect(overviewIn(files.get('p.html')).groups.at(-1)?.rows).toMatchObject([
       { name: expect.stringMatching(/^seed [12]$/) as string, text: 'The run with the longest outage.' },

@@ -138,12 +138,12 @@ describe('zabsim run --seeds', () => {
 
   it('shows progress during further runs, however short each of them is', async () => {
     const run = await zabsim('run paused-leader --seed 1', { clockStepMs: 30_000 });
-    expect(run.stderr).toContain('paused-leader  testing causes and remedies, run 1\n');
+    expect(run.stderr).toContain('paused-leader  trying edits, run 1\n');
   });
 
   it('makes no further runs with --no-causes, and guesses no cause', async () => {
     const run = await zabsim('run first --seed 1 --no-causes', { clockStepMs: 30_000 });
-    expect(run.stderr).not.toContain('testing causes');
+    expect(run.stderr).not.toContain('trying edits');
     expect(run.stdout).toContain('No write was committed from');
     expect(run.stdout).not.toMatch(/because\s+slave02/);
   });

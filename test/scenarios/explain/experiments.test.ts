@@ -1,27 +1,17 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { defined } from '../../../protocol/assert.ts';
-import type { Test } from '../../../scenarios/explain/experiments/failures.ts';
 import { faultsBehind } from '../../../scenarios/explain/experiments/fault-sets.ts';
-import { withExplanation } from '../../../scenarios/explain/experiments/explain.ts';
-import type { Trial } from '../../../scenarios/series/experiment.ts';
-import { runSimulation } from '../../../sim/run/simulation.ts';
+import type { Test } from '../../../scenarios/explain/experiments/reruns.ts';
+import type { Effect } from '../../../scenarios/explain/experiments/trials.ts';
 import type { Chain } from '../../../sim/model/trace/chain.ts';
 import type { RunResult } from '../../../sim/model/trace/result.ts';
-import { planOf } from '../../support/scenarios/scenario-text.ts';
-
-type ClaimStatus = Trial<unknown>['is'];
+import { explained as explainedText } from '../../support/scenarios/explained.ts';
 
 const caseText = (name: string): string => readFileSync(`test/testdata/cases/waits/${name}.yaml`, 'utf8');
 
-function explained(text: string, seed = '1', cost?: number): RunResult {
-  const plan = planOf(text);
-  return withExplanation(
-    plan,
-    runSimulation(plan, seed, { checkers: false }),
-    cost === undefined ? undefined : { left: cost },
-  );
-}
+const explained = (text: string, seed = '1', cost?: number): RunResult =>
+  explainedText(text, seed, cost === undefined ? undefined : { left: cost }).result;
 
 const chainIn = ({ expectations }: RunResult): Chain =>
   defined(expectations.find(({ met }) => !met)?.chain, 'a chain');
@@ -70,10 +60,10 @@ describe('runs without faults', () => {
       ],
     ],
     [
-      'find the fault of a late client, although a healthy run misses the expectation too',
+      'keep the fault of a late client untested, since a healthy run misses the expectation too',
       caseText('wrong-rule'),
       '2',
-      [[0, 'needed']],
+      [[0, undefined]],
     ],
     [
       'find a slow disk that makes a slow link matter, although other seeds fail without it',
@@ -100,7 +90,7 @@ describe('runs without faults', () => {
       'do not blame a later fault that ends another session',
       withFaults('{ at: 5s, pause: app, for: 10s }, { at: 30s, isolate: app, for: 10s }', NO_EXPIRY),
       '1',
-      [[0, 'needed']],
+      [[0, undefined]],
     ],
     [
       'do not blame a fault beside the failure',
@@ -126,11 +116,8 @@ describe('runs without faults', () => {
     expect(result.outages[0]?.chain).toBe(chainIn(result));
   });
 
-  it('leave the faults of the trace untested if the budget does not suffice', () => {
-    expect(faultsIn(chainIn(explained(caseText('second-fault'), '1', 1)))).toEqual([
-      [0, undefined],
-      [1, undefined],
-    ]);
+  it('leave the faults of the trace untested without a budget', () => {
+    expect(faultsIn(chainIn(explained(caseText('second-fault'), '1', 0)))).toEqual([[0, undefined]]);
   });
 });
 
@@ -141,40 +128,126 @@ describe('the faults that hide each other', () => {
     ['are none if the failure needs no fault', () => true, ''],
   ])('%s', (_, fails, found) => {
     const all = ['a', 'b', 'c', 'd'];
-    const isGoneWithout = function* (faults: readonly string[]): Test<ClaimStatus> {
+    const effectWithout = function* (faults: readonly string[]): Test<Effect> {
       yield* [];
-      return fails(all.filter((one) => !faults.includes(one)).join('')) ? 'refuted' : 'confirmed';
+      return fails(all.filter((one) => !faults.includes(one)).join('')) ? 'none' : 'removes';
     };
-    expect(faultsBehind(all, isGoneWithout).next().value).toEqual(found.split(''));
+    expect(faultsBehind(all, effectWithout).next().value).toEqual(found.split(''));
   });
 
   it('are none if the budget ends before the innocent ones are ruled out', () => {
-    const isGoneWithout = function* (faults: readonly string[]): Test<ClaimStatus> {
+    const effectWithout = function* (faults: readonly string[]): Test<Effect> {
       yield* [];
-      return faults.length === 3 ? 'confirmed' : 'untested';
+      return faults.length === 3 ? 'removes' : 'unknown';
     };
-    expect(faultsBehind(['a', 'b', 'innocent'], isGoneWithout).next().value).toEqual([]);
+    expect(faultsBehind(['a', 'b', 'innocent'], effectWithout).next().value).toEqual([]);
   });
 });
 
-describe('a remedy', () => {
-  it('at the root of the chain is tried before one that fits the length of the fault', () => {
+const editsIn = (result: RunResult): readonly string[] => chainIn(result).remedies.map(({ text }) => text);
+
+describe('a trial', () => {
+  it('at the root of the chain comes before one that only outlasts the fault', () => {
+    expect(editsIn(explained(caseText('symptom-remedy')))[0]).toBe('--vary clients.app.servers=null');
+  });
+
+  it("isn't shown if it helps only the seed of the run", () => {
+    expect(editsIn(explained(caseText('untried-remedy'), '2')).join()).not.toContain('session');
+  });
+
+  it('that the budget allows for only one seed says so', () => {
+    const [trial] = chainIn(explained(caseText('second-fault'), '1', 1)).remedies;
+    expect(trial?.tried).toMatchObject({ range: '1', seeds: 1 });
+  });
+
+  it('never deletes the client that the expectation is about', () => {
+    const { remedies, otherEdits = [] } = chainIn(
+      explained(story(`${a('at: 2s, get: /no')}, b: {}`, 'answers: NONODE, times: 0')),
+    );
+    expect([...remedies.map(({ edit }) => edit), ...otherEdits]).toContainEqual({ vary: ['clients.b=null'] });
+    expect(remedies).toEqual([]);
+  });
+
+  it("isn't shown if its edit keeps another fault from firing", () => {
+    const faults =
+      '{ at: 3s, pause: leader, for: 3s }, { when: { event: established, since: 3s }, crash: all }';
     expect(
-      chainIn(explained(caseText('symptom-remedy'))).remedies.map(({ edit, tried }) => [edit?.do, tried]),
-    ).toEqual([['allServers', { seeds: 12, failed: 0, failedBefore: 12 }]]);
+      editsIn(explained(story(WRITER, 'leader: any, until: 13s, times: 1', faults))).join(),
+    ).not.toContain('syncLimit');
   });
+});
 
-  it('is removed if it helps only the seed of the run', () => {
-    const plan = planOf(caseText('untried-remedy'));
-    const result = runSimulation(plan, '2', { checkers: false });
-    expect(chainIn(result).remedies).toMatchObject([{ edit: { do: 'session' } }]);
-    expect(chainIn(withExplanation(plan, result)).remedies).toEqual([]);
-  });
+const story = (clients: string, expectation: string, timeline = '', ensemble = 'servers: 3'): string => `
+ensemble: { tickTime: 500ms, ${ensemble} }
+clients: { ${clients} }
+timeline: [${timeline}]
+duration: 14s
+expect: [{ ${expectation} }]`;
+const a = (...steps: string[]): string =>
+  `a: { session: 3s, does: [${steps.map((step) => `{ ${step} }`).join()}] }`;
+const whyCase = (name: string): string => readFileSync(`test/testdata/cases/why/${name}.yaml`, 'utf8');
 
-  it('for the outage of a client counts the seeds that still have it', () => {
-    const [remedy] = explained(caseText('remedy-by-luck'), '3').outages[0]?.chain?.remedies ?? [];
-    expect(remedy).toMatchObject({ edit: { do: 'allServers' }, tried: { seeds: 12 } });
-    expect(remedy?.tried?.failed).toBeGreaterThan(0);
-    expect(remedy?.tried?.ms).toBeGreaterThan(15_000);
-  });
+const WRITER = a('at: 2s, create: /a', 'every: 1s, from: 3s, set: /a');
+const SERVED = 'answers: ok, client: a, from: 9s';
+const QUOTA = a(
+  'at: 2s, create: /app',
+  'at: 2100ms, create: /zookeeper/quota/app',
+  "at: 2200ms, create: /zookeeper/quota/app/zookeeper_limits, data: 'countHardLimit=2'",
+  "at: 2300ms, create: /zookeeper/quota/app/zookeeper_stats, data: 'count=0,bytes=0'",
+  "every: 200ms, from: 3s, times: 8, create: '/app/n{n}'",
+);
+const HEAVY_VOTER =
+  'servers: [{ name: zk1, group: 1, weight: 2 }, { name: zk2, group: 1 }, { name: zk3, group: 1 }]';
+const WATCHER = `${WRITER.replace('a:', 'b:')}, a: { servers: [zk1], disableAutoWatchReset: true, does: [{ at: 3s, addWatch: /a }] }`;
+
+it.each([
+  ['clients.b.does.0={at: 2s, addWatch: /a}', whyCase('watch-fires-once')],
+  ['.reads=synced', whyCase('stale-read')],
+  ['.does.0.ephemeral=null', whyCase('child-of-ephemeral')],
+  ['ensemble.servers=5', whyCase('four-voters')],
+  ['.everySession=true', whyCase('ephemeral-in-minority')],
+  ['ensemble.maxSessionTimeout=2m', whyCase('capped-session')],
+  ['ensemble.juteMaxBuffer=', whyCase('large-request')],
+  [
+    'ensemble.observers=null',
+    story(WRITER, SERVED, '{ at: 4s, crash: [zk2, zk3] }', 'servers: 3, observers: 2'),
+  ],
+  ['ensemble.servers.0.weight=null', story(WRITER, SERVED, '{ at: 4s, crash: zk1 }', HEAVY_VOTER)],
+  [
+    'ensemble.readOnlyModeEnabled=true',
+    story(a('every: 1s, from: 2s, exists: /'), SERVED, '{ at: 4s, crash: majority }'),
+  ],
+  ['ensemble.syncLimit=10', story(WRITER, 'leader: any, times: 1', '{ at: 4s, pause: leader, for: 3s }')],
+  ['ensemble.enforceQuota=true', story(QUOTA, 'answers: QUOTAEXCEEDED, from: 3s')],
+  [
+    'ensemble.extendedTypesEnabled=true',
+    `generated: true${story(a('at: 2s, create: /t, ttl: 1m'), 'znode: /t')}`,
+  ],
+  [
+    'ensemble.containerCheckInterval=1s',
+    story(
+      a('at: 2s, create: /t, ttl: 2s'),
+      'znode: /t, exists: false, at: 9s',
+      '',
+      'servers: 3, extendedTypesEnabled: true',
+    ),
+  ],
+  [
+    'clients.a.disableAutoWatchReset=null',
+    story(WATCHER, 'watch: NodeDataChanged, client: a, from: 9s', '{ at: 5s, disconnect: [a, zk1] }'),
+  ],
+  [
+    'clients.a.afterExpiry=null',
+    story(
+      WRITER.replace('{', '{ afterExpiry: stop,'),
+      'answers: ok, client: a, from: 12s',
+      '{ at: 3s, isolate: a, for: 5s }',
+    ),
+  ],
+  [
+    'clients.a.does.0.ephemeral=true',
+    story(a('at: 2s, create: /a'), 'znode: /a, exists: false, at: 13s', '{ at: 3s, crash: a }'),
+  ],
+])('the table of settings finds the edit %s', (edit, text) => {
+  expect(editsIn(explained(text)).join('\n')).toContain(edit);
 });

@@ -157,7 +157,7 @@ describe('a flag that would cancel a variant or another flag', () => {
       config,
       "--config zoo.cfg:0 this would cancel the variant's `ensemble.servers` at s.yaml:11",
     ],
-    ['ensemble.tickTime=1s', config, '--config zoo.cfg:0 this would cancel --vary ensemble.tickTime=1s'],
+    ['ensemble.observers=1', config, '--config zoo.cfg:0 this would cancel --vary ensemble.observers=1'],
     ['release=3.4.13', release, '--release 3.8.4:0 this would cancel --vary release=3.4.13'],
     [
       'ensemble.release=3.4.13',
@@ -171,6 +171,15 @@ describe('a flag that would cancel a variant or another flag', () => {
     ['ensemble.servers=5@ensemble.config=zoo.cfg', {}, 'this would cancel --vary ensemble.servers=5'],
   ])('is refused, and the error names both: %s with %j', (choices, flags, message) => {
     expect(problemOf(`s.yaml@${choices}`, SCENARIO + VARY, flags)).toContain(message);
+  });
+});
+
+it('a varied setting overrides that line of --config, and the defaults that follow from it', () => {
+  const servers = [1, 2, 3].map((sid) => `server.${sid}=host${sid}:2888:3888\n`).join('');
+  const files = memoryFiles({ 's.yaml': SCENARIO, 'zoo.cfg': ZOO_CFG + servers });
+  const loaded = load('s.yaml@ensemble.tickTime=700ms', files, { config: 'zoo.cfg' });
+  expect(loaded).toMatchObject({
+    plan: { ensemble: { tickTime: 700, maxSessionTimeout: 14_000, servers: [{ host: 'host1' }, {}, {}] } },
   });
 });
 

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { waitSentences } from '../../../reports/text/explanations/wait-text.ts';
 import { overloadText } from '../../../reports/text/metrics/overload-text.ts';
-import { withExplanation } from '../../../scenarios/explain/experiments/explain.ts';
 import { scenarioHash } from '../../../scenarios/explain/replay/token-plan.ts';
 import { type Micros, toMs } from '../../../sim/kernel/time.ts';
 import type { RunResult } from '../../../sim/model/trace/result.ts';
 import type { TraceEvent } from '../../../sim/model/trace/trace-events.ts';
 import { JudgedRun } from '../../../sim/run/judged-run.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
+import { explained as explainedText } from '../../support/scenarios/explained.ts';
 import { planOf, problemsOf } from '../../support/scenarios/scenario-text.ts';
 
 const THREE = 'ensemble: { servers: 3 }\nznodes: { /a: x }\n';
@@ -29,10 +29,7 @@ function answersOf(text: string): readonly number[] {
 /** The answers per second, once the queues have filled. */
 const rateOf = (text: string): number => 10 * answersOf(text).filter((ms) => ms >= 2100 && ms < 2200).length;
 
-function explained(text: string): RunResult {
-  const plan = planOf(text);
-  return withExplanation(plan, runSimulation(plan, '1', { checkers: false }));
-}
+const explained = (text: string): RunResult => explainedText(text).result;
 
 describe('work takes time:', () => {
   it('one core answers between 20,000 and 40,000 small reads in a second, as a real one does', () => {
@@ -173,9 +170,9 @@ expect: [{ latency: reads, client: reader, atMost: 400ms }]
     const chain = result.expectations[0]?.chain;
     const phases = chain?.wait && waitSentences(chain.wait);
     expect(phases?.join()).toMatch(
-      /The CPU of zk1 was busy: it sent [\d,]+ lists of 300 children in 0\.\d s/,
+      /zk1's CPU was busy: it sent [\d,]+ lists of 300 children in 0\.\d s/,
     );
-    expect(chain?.remedies[0]).toMatchObject({ edit: { do: 'moreCores' }, tried: { failed: 0 } });
+    expect(chain?.remedies.find(({ text }) => text === '--vary cpu.cores=0.2')?.tried.failed).toBe(0);
   });
 
   it('of writes is not blamed on the ticks of the leader', () => {

@@ -2,22 +2,21 @@
 import { chainReasons } from '../../../reports/text/findings/chain-reasons.ts';
 import { loadText } from '../../../reports/text/metrics/load-text.ts';
 import { operationsText, outagesText } from '../../../reports/text/metrics/outages-text.ts';
-import { withExplanation } from '../../../scenarios/explain/experiments/explain.ts';
-import type { RunPlan } from '../../../sim/model/plan/plan.ts';
-import { runSimulation } from '../../../sim/run/simulation.ts';
 import type { RunResult } from '../../../sim/model/trace/result.ts';
+import { trialParagraphs, trialSentence } from '../../../reports/text/explanations/trial-text.ts';
+import type { Explained } from '../scenarios/explained.ts';
 
 export interface OutageReport {
   readonly result: RunResult;
   readonly text: string;
 }
 
-export function outageReport(plan: RunPlan, seed = '1'): OutageReport {
-  const result = withExplanation(plan, runSimulation(plan, seed, { checkers: false }));
-  const reasons = [...result.outages, ...result.readOutages].flatMap(({ chain }) => {
-    const { why = [], next = [] } = chain ? chainReasons(chain, result) : {};
-    return [...why, ...next];
-  });
+export function outageReport({ plan, result }: Explained): OutageReport {
+  const chains = [...result.outages, ...result.readOutages].flatMap(({ chain }) => chain ?? []);
+  const why = chains.flatMap((chain) => chainReasons(chain, result).why ?? []);
+  const trials = [...chains, { remedies: result.latency.writes?.remedies ?? [] }].flatMap(trialParagraphs);
+  const links = chains.flatMap((chain) => chain.links.map(({ text }) => text));
+  const reasons = [...links, ...why, ...trials.map(trialSentence)];
   const lines = [
     ...outagesText(plan, result),
     ...reasons,

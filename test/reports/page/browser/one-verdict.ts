@@ -58,7 +58,7 @@ const CASES: readonly Case[] = [
     words: 'ZABSIM-1 --release 3.9.4',
     names: ['ZooKeeper 3.9.4', 'ZABSIM-1 (not fixed in'],
   },
-  { kind: 'failed', words: 'slow.yaml', names: [RELEASED], remedy: 'Lower syncLimit' },
+  { kind: 'failed', words: 'slow.yaml', names: [RELEASED], remedy: '--vary ensemble.syncLimit=' },
   { kind: 'failed', words: 'slow.yaml --config zoo.cfg', names: [RELEASED] },
   { kind: 'notJudged', words: 'short.yaml', names: [RELEASED] },
   { kind: 'harm', words: 'harm.yaml', names: [RELEASED] },
@@ -201,9 +201,8 @@ function reportTests(driver: PageDriver): void {
   });
 
   it('has no remedy that the terminal has not tried', async () => {
-    expect((await expectReportOf('run slow.yaml --seed 1 --no-causes')).next).not.toContain(
-      'Lower syncLimit',
-    );
+    await expectReportOf('run slow.yaml --seed 1 --no-causes');
+    expect(await driver.page.locator('dd.tried').count()).toBe(0);
   });
 
   it('of the replay of a token begins as the replay does, and so does the page of the token', async () => {
@@ -224,8 +223,8 @@ export function oneVerdictTests(driver: PageDriver): void {
     'is that of the terminal, and is whole on a phone: $kind, $words',
     async ({ kind, words, names, remedy = '' }) => {
       const { page } = driver;
-      const { headline, next } = await expectOneVerdict(driver, words);
-      expect(next).toContain(remedy);
+      const { headline } = await expectOneVerdict(driver, words);
+      expect((await page.locator('dd.tried').allInnerTexts()).join()).toContain(remedy);
       expect(headline).toMatch(new RegExp(`^[${KINDS[kind].mark}] ${KINDS[kind].label}`));
       for (const name of names) expect(await page.locator('.verdict-row').innerText()).toContain(name);
       expect(await page.title()).toBe(`${KINDS[kind].mark} ${await page.locator('h2').innerText()} – Zabsim`);

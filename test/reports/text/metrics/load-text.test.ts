@@ -19,20 +19,6 @@ describe('the report says that writes were slow', () => {
     ]);
   });
 
-  it('with the reruns that several seeds have confirmed, and no others', () => {
-    const p99MsWithout = { disks: 8, network: 170, cpu: 171 };
-    expect(textFor({ ...SLOW, p99MsWithout, causes: [{ id: 'disks', p99Ms: 9 }] })[0]).toMatch(
-      /^Writes were slow: .* Without the delays of the disks, 99 % take up to 9.0 ms\. The slowest/,
-    );
-    expect(textFor({ ...SLOW, p99MsWithout, causes: [] })).toEqual(textFor(SLOW));
-  });
-
-  it('with a rerun without all known defects, if no single one explains it', () => {
-    expect(textFor({ ...SLOW, causes: [{ id: 'defect', p99Ms: 9 }] })[0]).toMatch(
-      /^Writes were slow: .* Without the known defects of the release, 99 % take up to 9.0 ms\./,
-    );
-  });
-
   it('but not if they were about as fast as the disks of the scenario allow', () => {
     expect(textFor(latencyOf({ p99Ms: 28 }))).toEqual([]);
     expect(textFor(SLOW, { disks: { ...QUIET_DISKS, fsync: { kind: 'constant', ms: 40 } } })).toEqual([]);

@@ -1,52 +1,41 @@
 import { describe, expect, it } from 'vitest';
 import { defined } from '../../../../protocol/assert.ts';
-import { loadScenario } from '../../../../scenarios/format/loader.ts';
 import { drive } from '../../../../scenarios/io/drive-search.ts';
-import { explain, withExplanation } from '../../../../scenarios/explain/experiments/explain.ts';
-import type { RunPlan } from '../../../../sim/model/plan/plan.ts';
+import { withTrials } from '../../../../scenarios/explain/experiments/explain.ts';
+import { withChainsOfHarm } from '../../../../sim/run/explanations.ts';
 import { ServiceRun, type WhatIf } from '../../../../sim/run/service-run.ts';
 import { runSimulation } from '../../../../sim/run/simulation.ts';
 import type { RunResult } from '../../../../sim/model/trace/result.ts';
 import { findingsText } from '../../../support/reports/findings.ts';
 import { type OutageReport, outageReport } from '../../../support/reports/outage-report.ts';
 import { planOf } from '../../../support/scenarios/scenario-text.ts';
-import { DISK } from '../../../../scenarios/io/files.ts';
+import { explained, explainedFile, inputOf } from '../../../support/scenarios/explained.ts';
 
-function planAt(name: string): RunPlan {
-  const loaded = loadScenario(`test/testdata/outages/${name}.yaml`, DISK);
-  if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
-  return loaded.plan;
-}
-
-const runOf = (name: string, seed?: string): OutageReport => outageReport(planAt(name), seed);
+const runOf = (name: string, seed?: string): OutageReport =>
+  outageReport(explainedFile(`test/testdata/outages/${name}.yaml`, seed));
 
 const THREE = 'ensemble: { servers: [zk1, zk2, zk3] }';
-const crashWith = (clients: number, fault = 'crash: leader'): RunPlan =>
-  planOf(`name: test
+const crashWith = (clients: number, fault = 'crash: leader'): string => `name: test
 description: A test.
 ${THREE}
 clients: { app: { count: ${clients}, session: 40s } }
 timeline: [{ at: 5s, ${fault} }]
-duration: 60s`);
+duration: 60s`;
 
-function furtherRunsOf(plan: RunPlan, cost?: number): { runs: readonly WhatIf[]; tested: RunResult } {
+function rerunsOf(text: string, cost?: number): readonly WhatIf[] {
   const runs: WhatIf[] = [];
-  const tested = drive(
-    explain(
-      plan,
-      runSimulation(plan, '1', { checkers: false }),
-      cost === undefined ? undefined : { left: cost },
-    ),
-    (whatIf) => {
-      runs.push(whatIf);
-      return defined(new ServiceRun(whatIf, '1').advance(Infinity), 'a result');
-    },
-  );
-  return { runs, tested };
+  const plan = planOf(text);
+  const result = withChainsOfHarm(plan, runSimulation(plan, '1', { checkers: false }), 'all');
+  const subject = { plan, result, input: defined(inputOf(text), 'an input') };
+  drive(withTrials(subject, cost === undefined ? undefined : { left: cost }), (whatIf) => {
+    runs.push(whatIf);
+    return defined(new ServiceRun(whatIf, '1').advance(Infinity), 'a result');
+  });
+  return runs;
 }
 
 const reportWith = (...lines: readonly string[]): OutageReport =>
-  outageReport(planOf(['name: test', 'description: A test.', ...lines].join('\n')));
+  outageReport(explained(['name: test', 'description: A test.', ...lines].join('\n')));
 const textOf = (...lines: readonly string[]): string => reportWith(...lines).text;
 
 const longestPartOf = ({ outages: [outage] }: RunResult): string | undefined =>
@@ -66,7 +55,7 @@ describe('the report of outages', () => {
     expect(text).toMatch(
       /^old could not write from 30.0 s to 90.9 s \(60.9 s\)\. Faults before it: at 30.0 s, zk1 crashed\./,
     );
-    expect(text).toContain('Put all servers into the connect string');
+    expect(text).toContain('--vary clients.old.servers=null');
     expect(text).toContain('The ensemble could always commit writes.');
     expect(result.outages).toMatchObject([{ ensemble: false, clients: ['old'] }]);
   });
@@ -111,14 +100,13 @@ describe('the report of outages', () => {
 describe('the cause of an outage', () => {
   it('is the limit of connections, with its value', () => {
     expect(runOf('too-many-connections').text).toMatch(
-      /^worker-\d+ and 9 other clients could not write from 1.1 s on: .*zk1 already had 60 connections from 10.9.0.1 \(maxClientCnxns\)\..*Raise maxClientCnxns from 60 to 120\. With that change, 0 of 3 seeds have this outage\./s,
+      /^worker-\d+ and 9 other clients could not write from 1.1 s on: .*zk1 already had 60 connections from 10.9.0.1 \(maxClientCnxns\)\..*seeds 1\.\.3 avoid the outage \(all have it now\): --vary ensemble\.maxClientCnxns=120/s,
     );
   });
 
   it('is the zxid of a client, once its wiped server is back', () => {
     const { text } = runOf('refused-for-its-zxid');
     const [down, refused] = text.split('\n');
-    expect(text).toContain('Restart the client');
     expect(down).toMatch(/^No write was committed from 20.0 s to 26.7 s .* at 20.0 s, zk1 lost its data\./);
     expect(refused).toMatch(
       /^broker could not write from 26.7 s on: .* refused broker, which had seen a newer zxid \(0xa2\)/,
@@ -127,14 +115,14 @@ describe('the cause of an outage', () => {
 
   it('is the length of a reply, for a client that only reads', () => {
     expect(runOf('reply-too-long').text).toMatch(
-      /^lister could not read from 10.0 s to 19.6 s \(9.6 s\): the reply to getChildren \/q has 8,020 bytes, more than the jute.maxbuffer of lister \(4,096\)\..*Raise jute.maxbuffer on the client from 4,096 to 16,384 bytes\. With that change, 0 of 3 seeds have this outage\./s,
+      /^lister could not read from 10.0 s to 19.6 s \(9.6 s\): the reply to getChildren \/q has 8,020 bytes, more than the jute.maxbuffer of lister \(4,096\)\..*seeds 1\.\.3 avoid the outage \(all have it now\): --vary clients\.lister\.juteMaxBuffer=16KiB/s,
     );
   });
 
   it.each(['java', 'kazoo', 'c', 'go'])('is the length of a request, with the library %s', (library) => {
     const client = `clients: { a: { library: ${library}, does: [{ at: 3s, create: /big, size: 2MiB }] } }`;
     expect(textOf(THREE, client, 'duration: 6s')).toMatch(
-      /the request create \/big has 2,097,\d+ bytes, more than the jute.maxbuffer of the servers \(1,048,575\)\..*Raise jute.maxbuffer on all/s,
+      /the request create \/big has 2,097,\d+ bytes, more than the jute.maxbuffer of the servers \(1,048,575\)\..*--vary ensemble\.juteMaxBuffer=8192KiB/s,
     );
   });
 
@@ -154,7 +142,7 @@ describe('the cause of an outage', () => {
   it('is two faults together, if each would suffice', () => {
     const timeline = 'timeline: [{ at: 4s, pause: zk3, for: 5s }, { at: 4s, isolate: zk3, for: 5s }]';
     expect(textOf(THREE, timeline, 'duration: 12s')).toMatch(
-      /paused for 5.0 s; .* cut off .*either of these faults is enough\./s,
+      /paused for 5.0 s; .* cut off .*--vary timeline\.1=null --vary timeline\.0=null/s,
     );
   });
 
@@ -173,7 +161,7 @@ describe('the cause of an outage', () => {
       'timeline: [{ at: 60s, crash: leader }]',
       'duration: 90s',
     );
-    expect(text).toMatch(/at 60.0 s, zk3 \(the leader\) crashed\..*Keep half as much data/s);
+    expect(text).toMatch(/at 60.0 s, zk3 \(the leader\) crashed\..*--vary data\.size=500MB/s);
     expect(longestPartOf(result)).toBe('snapshot');
   });
 
@@ -208,7 +196,7 @@ describe('the cause of an outage', () => {
       'timeline: [{ at: 30s, crash: zk3, forGood: true }]',
       'duration: 90s',
     );
-    expect(text).toMatch(/from 30.0 s on: .*Raise initLimit from 3 to/s);
+    expect(text).toMatch(/from 30.0 s on\. .*--vary ensemble\.initLimit=24/s);
   });
 
   it('is not a fault that only triggers the guilty one', () => {
@@ -219,37 +207,20 @@ describe('the cause of an outage', () => {
     );
   });
 
-  it('gets no remedy if the budget has sufficed only for the seed of the run', () => {
-    const { tested } = furtherRunsOf(planAt('one-server-down'), 1);
-    expect(tested.outages[0]?.chain?.remedies).toEqual([]);
-  });
-
   it('needs no further run for a usual election', () => {
-    expect(furtherRunsOf(crashWith(3)).runs).toEqual([]);
+    expect(rerunsOf(crashWith(3))).toEqual([]);
   });
 
   it('is tested by runs that end soon after the outage', () => {
-    const { runs } = furtherRunsOf(crashWith(3, 'pause: leader, for: 12s'));
+    const runs = rerunsOf(crashWith(3, 'pause: leader, for: 12s'));
     expect(Math.max(...runs.map(({ untilMs = Infinity }) => untilMs))).toBeLessThan(25_000);
     expect(runs).not.toEqual([]);
   });
 
   it('gets fewer further runs from the same budget if there are more clients, although they are idle', () => {
     const count = (clients: number): number =>
-      furtherRunsOf(crashWith(clients, 'pause: leader, for: 12s'), 30_000).runs.length;
+      rerunsOf(crashWith(clients, 'pause: leader, for: 12s'), 30_000).length;
     expect(count(100)).toBeLessThan(count(1) / 2);
-  });
-
-  it('is not called needed if the same outage comes without it', () => {
-    const plan = planAt('total-outage');
-    const result = runSimulation(plan, '1', { checkers: false });
-    const innocent = {
-      ...result,
-      faults: result.faults.map((fault) => ({ ...fault, key: { address: -1, repetition: 0 } })),
-    };
-    const verdictsIn = (given: RunResult) =>
-      withExplanation(plan, given).outages[0]?.chain?.links.flatMap(({ tested }) => tested ?? []);
-    expect([verdictsIn(result), verdictsIn(innocent)]).toEqual([['needed'], []]);
   });
 });
 
@@ -257,17 +228,17 @@ describe('a remedy', () => {
   const crashOf = (target: string): string =>
     textOf(THREE, `timeline: [{ at: 4s, crash: ${target}, power: lost, restartAfter: 9s }]`, 'duration: 20s');
 
-  it('is a lower syncLimit, with its price, if the leader is silent', () => {
+  it('is a lower syncLimit if the leader is silent', () => {
     expect(textOf(THREE, 'timeline: [{ at: 4s, pause: leader, for: 15s }]', 'duration: 20s')).toMatch(
-      /Lower syncLimit from 5 to 2 ticks\. With that change, the outage lasts up to 4.\d s with 3 seeds\. But then/,
+      /the outage lasts .*4\.\d s with seeds 1\.\.3 \(10\.\d s in this run\): --vary ensemble\.syncLimit=2/,
     );
   });
 
   it('is more voters if two servers fail, but not if a majority of any number does', () => {
     expect(crashOf('[zk1, zk2]')).toContain(
-      'Run 5 voters, which survive 2 failures. With that change, 0 of 3 seeds have this outage.',
+      'seeds 1..3 avoid the outage (all have it now): --vary "ensemble.servers=[zk1, zk2, zk3, zk4, zk5]"',
     );
-    expect(crashOf('all')).not.toContain('Run 5 voters');
+    expect(crashOf('all')).not.toContain('ensemble.servers=');
   });
 
   it('is a fifth voter for four, and none against a partition', () => {
@@ -277,15 +248,16 @@ describe('a remedy', () => {
         `timeline: [{ at: 4s, ${fault} }]`,
         'duration: 20s',
       );
-    expect(fourWith('crash: [zk1, zk2], power: lost')).toContain('Run 5 voters');
-    expect(fourWith('partition: [[zk1, zk2], [zk3, zk4]]')).not.toContain('Run 5 voters');
+    expect(fourWith('crash: [zk1, zk2], power: lost')).toContain('ensemble.servers=');
+    expect(fourWith('partition: [[zk1, zk2], [zk3, zk4]]')).not.toContain('ensemble.servers=');
   });
 
-  it('is free space if the disks are full, and not a quicker restart', () => {
+  it('is no quicker restart if the disks are full', () => {
     const timeline = 'timeline: [{ at: 4s, fullDisk: all, for: 20s }]';
     const client = 'clients: { a: { does: [{ every: 1s, from: 3s, create: /b-, sequential: true }] } }';
     const text = textOf(THREE, 'supervisor: { restartAfter: 3s }', client, timeline, 'duration: 30s');
-    expect(text).toMatch(/the disks of zk1, zk2 and zk3 .* became full for 20.0 s.*Keep space free/s);
+    expect(text).toMatch(/the disks of zk1, zk2 and zk3 .* became full for 20.0 s/);
+    expect(text).not.toContain('supervisor.restartAfter');
   });
 
   it('is snapshot.trust.empty if a server does not start after an upgrade from 3.4', () => {
@@ -293,13 +265,13 @@ describe('a remedy', () => {
     const client = 'clients: { a: { does: [{ at: 3s, create: /b }] } }';
     expect(
       textOf('ensemble: { servers: [zk1] }', 'release: 3.4.14', client, timeline, 'duration: 15s'),
-    ).toContain('Set snapshot.trust.empty=true for the first start');
+    ).toContain('--vary "timeline.1.settings={trustEmptySnapshot: true}"');
   });
 
   it('is a higher maxSessionTimeout if the servers have cut the timeout of a client that then pauses', () => {
     const client = 'clients: { a: { session: 90s, afterExpiry: stop, does: [{ at: 3s, create: /b }] } }';
     expect(textOf(THREE, client, 'timeline: [{ at: 5s, pause: a, for: 60s }]', 'duration: 80s')).toContain(
-      'Raise maxSessionTimeout to 90s',
+      '--vary ensemble.maxSessionTimeout=90s',
     );
   });
 
@@ -307,7 +279,7 @@ describe('a remedy', () => {
     'is not one that only puts the client on another server by chance, with seed %s',
     (seed) => {
       expect(runOf('silent-follower', seed).text).toMatch(
-        /app could not write from 40.0 s .*Lower the session timeout from 18,000 to 9,000 ms\. With that change, the outage lasts up to 6.\d s/s,
+        /app could not write from 40.0 s .*the outage lasts up to 6\.\d s [^\n]*--vary clients\.app\.session=9s/s,
       );
     },
   );
@@ -318,9 +290,7 @@ describe('a remedy', () => {
       'timeline: [{ at: 4s, crash: all }]',
       'duration: 12s',
     );
-    expect(text).toMatch(
-      /Let a supervisor restart a server 1 s after its end\. With that change, the outage lasts up to 1.\d s with 3 seeds\./,
-    );
+    expect(text).toMatch(/the outage lasts .*1\.\d s with seeds 1\.\.3 .*--vary supervisor\.restartAfter=1s/);
   });
 });
 
@@ -330,27 +300,25 @@ describe('slow writes are blamed', () => {
       'sites: { near: { servers: [zk1, zk2, zk3] }, far: { clients: [a], latency: { near: 40ms } } }';
     const client = 'clients: { a: { does: [{ every: 1s, from: 3s, create: /d-, sequential: true }] } }';
     expect(textOf(THREE, sites, client, 'duration: 8s')).toMatch(
-      /Writes were slow: .* Without the delays of the network,/,
+      /percentile of writes .*--vary (?:sites\.far\.latency\.near=10ms|network\.bandwidth=8MiB)/,
     );
   });
 
   it('on the defect of the release, and not on the delays without which its race is missed', () => {
     const { text, result } = runOf('stuck-commit', '6');
-    expect(text).toMatch(/Writes were slow: 99 % took up to 502 ms.* Without the defect ZOOKEEPER-4537 /);
-    expect(result.latency.writes?.p99MsWithout?.network).toBeLessThan(20);
+    expect(text).toMatch(/\(502 ms in this run\): --release \S+,-ZOOKEEPER-4537/);
+    expect(result.latency.writes?.remedies).toHaveLength(1);
   });
 
   it('on the disks if their throughput is too low', () => {
-    expect(runOf('slow-volume').text).toMatch(
-      /Writes were slow: 99 % took up to 102 ms.* Without the delays of the disks, 99 % take up to 8.5 ms\./,
-    );
+    expect(runOf('slow-volume').text).toMatch(/\(102 ms in this run\): --vary disks\.throughput=/);
   });
 
   it('on the network if its bandwidth is too low', () => {
     const client =
       'clients: { a: { does: [{ every: 1s, from: 3s, create: /d-, sequential: true, size: 200KiB }] } }';
     expect(textOf(THREE, 'network: { bandwidth: 2MiB/s }', client, 'duration: 8s')).toMatch(
-      /Writes were slow: .* Without the delays of the network,/,
+      /percentile of writes .*--vary (?:sites\.far\.latency\.near=10ms|network\.bandwidth=8MiB)/,
     );
   });
 });
@@ -379,7 +347,7 @@ describe('a remedy', () => {
 
   it('is given if it ends an outage that has no end without it', () => {
     expect(runOf('../field/damaged-log').text).toMatch(
-      /from 30\.0 s on: .*CRC check failed.*Run 5 voters.* the outage lasts up to 1\.\d s/s,
+      /from 30\.0 s on\. .*CRC check failed.*the outage lasts [^\n]*--vary "?ensemble\.servers=/s,
     );
   });
 });
@@ -405,7 +373,7 @@ describe('a run in which only a quorum is healed', () => {
 describe('faults that mask each other', () => {
   it('are named beside the faults that began the outage', () => {
     expect(runOf('../field/two-ports').text).toMatch(
-      /on their election port .*; at 40.0 s, zk1 was restarted\..*either of the faults at 10.0 s is enough/s,
+      /on their election port .*; at 40.0 s, zk1 was restarted\..*--vary timeline\.1=null --vary timeline\.0=null/s,
     );
   });
 

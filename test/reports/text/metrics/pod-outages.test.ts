@@ -1,23 +1,23 @@
 import { describe, expect, it } from 'vitest';
 import { sum } from '../../../../sim/kernel/numbers.ts';
 import { outageReport } from '../../../support/reports/outage-report.ts';
-import { planOf } from '../../../support/scenarios/scenario-text.ts';
+import { explained } from '../../../support/scenarios/explained.ts';
 import { causesOf } from '../../../support/sim/outages.ts';
 
 const DNS = 'dns: { publishAfter: 0s }';
-const HINT = 'write `deletePod` instead of `crash` with `power: lost`';
-const REMEDY = 'Lower networkaddress.cache.ttl to 1 s';
+const HINT = '--vary "timeline.0={at: 20s, deletePod: leader}"';
+const REMEDY = '--vary dns.cache=1s';
 const FAILED_NODE = '{ at: 20s, crash: leader, power: lost, restartAfter: 5s }';
 
 function reportOf(dns: string, timeline: string, seed = '1', servers = 'zk1, zk2, zk3') {
-  const plan = planOf(`name: pods
+  const scenario = `name: pods
 description: The servers are pods.
 ensemble: { servers: [zk1, zk2, zk3] }
 ${dns}
 clients: { app: { start: 15s, servers: [${servers}] } }
 timeline: [${timeline}]
-duration: 70s`);
-  const { result, text } = outageReport(plan, seed);
+duration: 70s`;
+  const { result, text } = outageReport(explained(scenario, seed));
   return { outages: result.outages, text };
 }
 
@@ -44,7 +44,7 @@ describe('the report of a new pod', () => {
   it.each(['1', '5', '8'])('names the cached old address of a leader, and its remedy (seed %s)', (seed) => {
     const { outages, text } = reportOf(DNS, FAILED_NODE, seed);
     expect(causesOf(outages[0])).toContain('unresolved');
-    expect(text).toContain('tried the cached old address of zk3');
+    expect(text).toMatch(/connect to zk3:\d+: timeout at its old IP address/);
     expect(text).toContain(REMEDY);
   });
 
@@ -52,25 +52,24 @@ describe('the report of a new pod', () => {
     const rollout =
       '{ at: 20s, deletePod: zk1, restartAfter: 3s }, { at: 30s, deletePod: zk2, restartAfter: 3s }';
     const { text } = reportOf(DNS, rollout);
-    expect(text).toContain('tried the cached old address of zk1');
+    expect(text).toMatch(/connect to zk1:\d+: timeout at its old IP address/);
     expect(text).toContain(REMEDY);
   });
 
-  it('names the old address at which serving servers answer the only server of a client', () => {
+  it('finds the cache that keeps the only server of a client from rejoining', () => {
     const { text } = reportOf(DNS, '{ at: 20s, deletePod: zk1, restartAfter: 3s }', '1', 'zk1');
-    expect(text).toContain('zk2 tried the cached old address of zk1');
     expect(text).toContain(REMEDY);
   });
 
   it('names a remembered failure of a lookup with its own remedy', () => {
     const { text } = reportOf('dns: { publishAfter: 2s }', '{ at: 20s, deletePod: all, restartAfter: 3s }');
-    expect(text).toMatch(/could not find zk\d in the DNS.*Lower networkaddress.cache.negative.ttl/s);
-    expect(text).not.toContain('old address');
+    expect(text).toMatch(/the name didn't resolve.*--vary dns.negativeCache=1s/s);
+    expect(text).not.toContain('old IP address');
   });
 
   it('blames no cache for a pod that stays away', () => {
     const { text } = reportOf(DNS, '{ at: 20s, deletePod: [zk2, zk3] }');
     expect(text).toContain('the pods of zk2 and zk3 (the leader) were deleted');
-    expect(text).not.toMatch(/old address|networkaddress/);
+    expect(text).not.toContain('--vary dns');
   });
 });

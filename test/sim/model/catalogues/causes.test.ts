@@ -4,7 +4,7 @@ import { causeClause } from '../../../../sim/model/catalogues/cause-clause.ts';
 import { CAUSES } from '../../../../sim/model/catalogues/causes.ts';
 import { HARMS } from '../../../../sim/model/catalogues/harm.ts';
 import { PROCEDURES } from '../../../../sim/model/catalogues/procedures.ts';
-import { REMEDIES, remedyAction } from '../../../../sim/model/catalogues/remedies.ts';
+import { REMEDIES } from '../../../../sim/model/catalogues/remedies.ts';
 import { code, table, withTables } from '../../../support/manual/readme-table.ts';
 
 const PAGE = 'reports/manual/causes.md';
@@ -19,9 +19,9 @@ const CAUSES_BY_HARM = Object.entries(HARMS).flatMap(([harm, words]) => {
     : [`### At worst: ${words}\n\n${table(['cause', 'meaning', 'what may help'], rows)}\n`];
 });
 
-const REMEDY_ROWS = Object.entries(REMEDIES).map(([id, { action, price, procedure }]) => {
+const REMEDY_ROWS = Object.entries(REMEDIES).map(([id, { action, procedure }]) => {
   const steps = procedure === undefined ? undefined : '**Follow [its procedure](#procedures).**';
-  return [code(id), [`${action}.`, price, steps].filter((sentence) => sentence !== undefined).join(' ')];
+  return [code(id), [`${action}.`, steps].filter((sentence) => sentence !== undefined).join(' ')];
 });
 
 const PROCEDURE_ROWS = Object.entries(PROCEDURES).flatMap(([procedure, steps]) => {
@@ -47,11 +47,5 @@ describe('the catalogues of causes and remedies', () => {
     [['a', 'b', 'c', 'd', 'e'], ['zk1'], 'a, b, c and 2 more were cut off from zk1'],
   ])('give a clause about %j and %j', (who, others, clause) => {
     expect(causeClause({ id: 'partition', who, others, leader: 'zk3' })).toBe(clause);
-  });
-
-  it('give a remedy with the value in use', () => {
-    expect(remedyAction({ id: 'raiseInitLimit', from: 10, to: 20 })).toBe(
-      'Raise initLimit from 10 to 20 ticks',
-    );
   });
 });
