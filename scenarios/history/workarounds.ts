@@ -10,11 +10,11 @@ import { isRestart } from '../../sim/model/plan/fault-plan.ts';
 import { changesRoles, valuesOf } from '../../sim/model/plan/plan-settings.ts';
 import { allFaults, type RunPlan } from '../../sim/model/plan/plan.ts';
 
-/** The defects whose workaround fits this plan. Without a plan, only a workaround that needs no premise fits. */
-export const withFittingWorkaround = (defects: readonly string[], plan?: RunPlan): readonly string[] =>
+/** The defects whose workaround fits this plan. */
+export const withFittingWorkaround = (defects: readonly string[], plan: RunPlan): readonly string[] =>
   defects.filter((issue) => {
     const { workaround, premise } = factsOf(issue);
-    return workaround !== undefined && (premise === undefined || (plan !== undefined && has(plan, premise)));
+    return workaround !== undefined && (premise === undefined || has(plan, premise));
   });
 
 function has(plan: RunPlan, premise: Premise): boolean {

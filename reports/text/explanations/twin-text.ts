@@ -13,7 +13,7 @@ const MAX_LINES = 2;
 /** A longer step is cut, so that a txn with many long paths can't fill the screen. */
 const MAX_CELL = 140;
 
-export interface TwinCell {
+interface TwinCell {
   readonly text: string;
   readonly isViolation?: true | undefined;
 }

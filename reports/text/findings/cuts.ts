@@ -22,15 +22,13 @@ const facts =
     return { ...finding, links: links.filter((link) => byWorth.indexOf(link) < count) };
   };
 
-/** Leaves out the step that a story needs least, but never the marked one. */
-const leastStep: Cut = ({ links = [], ...finding }) => {
-  const ranks = links.flatMap(({ rank, isViolation }) => (isViolation ? [] : (rank ?? [])));
-  const highest = Math.max(...ranks);
-  return { ...finding, links: links.filter(({ rank, isViolation }) => isViolation ?? rank !== highest) };
-};
-
-/** A story has about ten steps, and loses at most this many. */
-const MAX_CUT_STEPS = 8;
+/** Leaves out the steps of a story from this rank on, but never the marked one. */
+const steps =
+  (limit: number): Cut =>
+  ({ links = [], ...finding }) => ({
+    ...finding,
+    links: links.filter(({ rank = -1, isViolation }) => isViolation ?? rank < limit),
+  });
 
 /** A failure loses its side notes, its shorter spans and the lesser steps of a story, but never a fault or a trial. */
 const OF_FAILURE: readonly Cut[] = [
@@ -39,7 +37,10 @@ const OF_FAILURE: readonly Cut[] = [
   spans(3),
   first('also', 0),
   spans(1),
-  ...Array.from({ length: MAX_CUT_STEPS }, () => leastStep),
+  ...[10, 9, 8, 7, 6, 5].map(steps),
+  // After the first defect, `why` only names those that other promises need.
+  (finding) => (finding.twin ? first('why', 1)(finding) : finding),
+  ...[4, 3, 2, 1].map(steps),
 ];
 
 /** How many facts a pass shows at most. */

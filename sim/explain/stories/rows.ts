@@ -83,16 +83,17 @@ const tells = (moment: Moment, fault: PastFault): boolean =>
     ? isKill(fault)
     : is(moment, 'dataDamaged') && fault.definition.harm === 'damagesData');
 
-/** The first step that each observer takes alone. Its row names the role, because observers follow other rules. */
-function firstStepsOfObservers(run: Recording, steps: readonly Step[]): readonly Step[] {
-  return run.servers.flatMap(
-    (server) =>
-      steps.find(
-        ({ moment, also = [] }) =>
-          moment.party === server && also.length === 0 && run.observes(server, moment),
-      ) ?? [],
-  );
-}
+/**
+ * For each observer, the step whose row names that role, because observers follow other rules. It's the first violation
+ * or else the first step that the observer takes alone.
+ */
+const firstStepsOfObservers = (run: Recording, steps: readonly Step[]): readonly Step[] =>
+  run.servers.flatMap((server) => {
+    const own = steps.filter(
+      ({ moment, also = [] }) => moment.party === server && also.length === 0 && run.observes(server, moment),
+    );
+    return own.find(({ violates }) => violates !== undefined) ?? own[0] ?? [];
+  });
 
 function stepRow(history: RunHistory, step: Step, namesRole: boolean): Row {
   const { moment, violates } = step;

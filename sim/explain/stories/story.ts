@@ -60,10 +60,11 @@ export function storyOf(sources: Sources, own: Broken, broken: readonly Broken[]
   const knowsCopies = disks !== undefined || !valuesOf(history.plan, 'forceSync').has(false);
   const linkOf = (row: Row): ChainLink => {
     const copies = knowsCopies ? ofTxn?.copies.get(row.moment)?.keys() : undefined;
+    // The proposal, the findings and the last step get no rank, so that no report leaves them out.
     const rank = steps.findIndex(({ moment, weight }) => moment === row.moment && weight < Weight.subject);
     return {
       ...row.link,
-      ...(rank >= 0 && row.link.promise === undefined && { rank }),
+      ...(rank >= 0 && row.link.promise === undefined && row !== rows.at(-1) && { rank }),
       ...(copies && { copies: [...copies].sort((a, b) => a - b).map(run.nameOf) }),
       ...(typeof row.violates === 'string' && { violates: row.violates }),
       ...(row === first && { isViolation: true }),

@@ -22,7 +22,7 @@ export interface BrokenBy {
   readonly twin?: Twin;
 }
 
-export interface Twin {
+interface Twin {
   /** The value of `--release` that gives this run. Missing if single servers or clients needed a change too. */
   readonly release?: string;
   /** The other promises that the twin breaks. */

@@ -69,6 +69,6 @@ it('a story calls an observer so, and does not blame it for joining without an f
   const token = readFileSync('test/testdata/cases/reasons/observer-with-gap.token', 'utf8').trim();
   const { stdout } = await zabsim(`replay ${token} --no-causes`);
   expect(stdout.replaceAll(/\s+/g, ' ')).toMatch(
-    /zk2, an observer, .*▶ \S+ s zk2 replayed its log across the gap/,
+    /▶ \S+ s zk2, an observer, applied \S+ create \S+ \(0x900000003\)/,
   );
 });

@@ -62,7 +62,7 @@ describe('the report of a known defect', () => {
   });
 
   it("names the client that asked for a session, even if it never got the session's id", async () => {
-    expect(await output(RUN)).toMatch(/zk2 proposed the start of (?:walter|settling-probe)'s session/);
+    expect(await output(RUN)).toMatch(/zk2 proposed the start of settling-probe's session/);
   });
 
   it('prints flags with which the seed keeps the promise', async () => {

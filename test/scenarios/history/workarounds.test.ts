@@ -49,10 +49,6 @@ describe('a workaround', () => {
     expect(fits('ZOOKEEPER-3056', THREE, restart)).toBe(false);
   });
 
-  it('fits an unknown plan only if it needs no premise', () => {
-    expect(withFittingWorkaround(['ZOOKEEPER-3056', 'ZOOKEEPER-2332'])).toEqual(['ZOOKEEPER-2332']);
-  });
-
   it('fits the scenario of its own defect', () => {
     const unfit = readdirSync('scenarios/history')
       .flatMap((file) => /^(.*)\.yaml$/.exec(file)?.[1] ?? [])
