@@ -60,13 +60,13 @@ export interface Observed {
   readonly readings?: readonly Reading[];
   /** The txn that the story follows. Only its proposal names its request, and later steps only its zxid. */
   readonly followed?: Zxid;
+  /** The moments at which other parties did the same, just before, with the same readings. */
+  readonly also?: readonly Moment[];
 }
 
 /** The one printer of steps: the event in the catalogue's words, without its subject, and then each reading. */
-export function sentencesOf(
-  run: Recording,
-  { moment, readings = [], followed }: Observed,
-): readonly string[] {
+export function sentencesOf(run: Recording, step: Observed): readonly string[] {
+  const { moment, readings = [], followed } = step;
   const lookups = run.lookupsAt(moment);
   const txn = (zxid: Zxid): Txn | undefined => (zxid === followed ? undefined : lookups.txn?.(zxid));
   const nameOfTxn = (reading: Reading, place: number): string => {
@@ -76,7 +76,7 @@ export function sentencesOf(
   };
   return [
     eventText(moment.event, moment.party, run.nameOf, { ...lookups, txn }),
-    ...readings.map((one, place) => readingText(run, one, moment, nameOfTxn(one, place))),
+    ...readings.map((one, place) => readingText(run, one, step, nameOfTxn(one, place))),
   ];
 }
 
@@ -103,14 +103,15 @@ const SENT: Readonly<Record<Sent, (txn: string) => string>> = {
 };
 
 /** A reading of the step's own server calls it "it", so that several servers can share the step. */
-function readingText(run: Recording, reading: Reading, moment: Moment, txn: string): string {
+function readingText(run: Recording, reading: Reading, { moment, also = [] }: Observed, txn: string): string {
+  const it = also.length > 0 ? 'Each' : 'It';
   const self = moment.party;
   const server = 'server' in reading ? reading.server : self;
   const name = run.nameOf(server);
   const tree = server === self ? 'Its tree' : `${name}'s tree`;
   switch (reading.of) {
     case 'copy':
-      return `${server === self ? 'It' : name} ${PLACES[reading.place](txn)}`;
+      return `${server === self ? it : name} ${PLACES[reading.place](txn)}`;
     case 'tree':
       return `${tree} ${HAS[reading.has]} ${txn}`;
     case 'earlierTree':
@@ -126,7 +127,7 @@ function readingText(run: Recording, reading: Reading, moment: Moment, txn: stri
     case 'packets':
       return `It had received ${packetsText(reading)} for ${txn} in this role`;
     case 'report':
-      return `It had reported a history up to ${txn}`;
+      return `${it} had reported a history up to ${txn}`;
     case 'missingAck':
       return `No ACK for ${txn} had come from ${name}`;
     case 'neverApplied':
@@ -140,7 +141,7 @@ function readingText(run: Recording, reading: Reading, moment: Moment, txn: stri
     case 'noCut':
       return "It didn't cut its log before it acknowledged NEWLEADER";
     case 'files':
-      return `Its disk then had ${filesText(reading.files)}`;
+      return `${also.length > 0 ? 'Each' : 'Its'} disk then had ${filesText(reading.files)}`;
     case 'oldMembers':
       return `${listed(reading.servers.map(run.nameOf))} hadn't switched to the new members by ${clockTime(reading.until)}`;
     case 'noVote':

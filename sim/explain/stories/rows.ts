@@ -11,7 +11,7 @@ import { faultsIn, type PastFault } from '../chains/faults.ts';
 import type { RunHistory } from '../history.ts';
 import type { Breach } from './breach.ts';
 import { is, type Moment, type Recording } from '../recording.ts';
-import { sentencesOf } from './readings.ts';
+import { type Observed, sentencesOf } from './readings.ts';
 import { byIndex, type Step } from './steps.ts';
 import { listed } from '../../kernel/numbers.ts';
 import { groupBy, isIn } from '../../kernel/groups.ts';
@@ -29,7 +29,7 @@ function placeOf({ nameOf }: Recording, { at, party, event, index }: Moment): Om
 }
 
 /** The link of a step. `namesRole` adds that the server is an observer. */
-export function stepLink(run: Recording, step: Omit<Step, 'weight'>, namesRole = false): ChainLink {
+export function stepLink(run: Recording, step: Observed, namesRole = false): ChainLink {
   const { moment, also = [] } = step;
   const [event, ...readings] = sentencesOf(run, step);
   const parties = [...also, moment].map(({ party }) => party).toSorted((a, b) => a - b);

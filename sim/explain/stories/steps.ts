@@ -21,8 +21,6 @@ export interface Step extends Observed {
   readonly weight: Weight;
   /** The rule of Zab that the step violates, or true if the finding of a checker names the rule. */
   readonly violates?: RuleId | true | undefined;
-  /** The moments at which other parties did the same, just before. */
-  readonly also?: readonly Moment[];
 }
 
 /** The steps for these events. Undefined entries are skipped. */

@@ -103,6 +103,7 @@ duration: 8s
     const story = chainIn(runSimulation(plan, '1'), 'nothing-committed-lost');
     expect(markOf(story).slice(1)).toEqual(['logFlushed', 'ackNeedsCopy']);
     expect(story.links.flatMap(({ copies = [] }) => copies)).toEqual([]);
+    expect(textOf(story)).toMatch(/zk1, zk2 and zk3 each flushed .* Each had 0x100000002 only in memory/);
   });
 
   it('does not say that a server has flushed the txn if it has flushed a later one', () => {
@@ -215,7 +216,7 @@ duration: 25s
 describe('the story of a server', () => {
   it('has the purge, and what the disk held at the crash', () => {
     expect(textOf(storyOfDefect('ZABSIM-24'))).toMatch(
-      /zk1 purged 5 snapshots before .*\nzk1 lost power\.\nzk1 crashed\. Its disk then had no flushed snapshot and a log with/s,
+      /zk1 purged 5 snapshots before .*\nzk1 lost power\.\nzk1 went down\. Its disk then had no flushed snapshot and a log with/s,
     );
   });
 
@@ -238,7 +239,7 @@ duration: 8s
 `);
   const story = textOf(chainIn(runSimulation(plan, '1'), 'nothing-committed-lost'));
   expect(story).toMatch(
-    /zk3 proposed.*\nThe connections of app with zk1 broke\..*\nThe disk of zk3 became slow/s,
+    /zk3 proposed.*\nThe connections between app and zk1 were reset\..*\nThe disk of zk3 took 3ms/s,
   );
   expect(story.match(/The connections/g)).toHaveLength(1);
 });
