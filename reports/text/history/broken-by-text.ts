@@ -32,12 +32,18 @@ export function causeText(
   const [were, them] = promises.length === 1 ? ['was', 'it'] : ['were', 'them'];
   if (defects.length === 0)
     return `No known defect explains why ${listed(promises)} ${were} broken: without the known defects, the same run breaks ${them} too`;
-  const texts = defects.map((issue) => `${issue} (${fixedText(issue, release)})`);
-  const what = `${listed(promises)} ${were} broken by ${listed(texts)}`;
+  const what = `${listed(promises)} ${were} broken by ${defectsText(defects, release)}`;
   const isPair = defects.length === 2;
   if (how === 'together')
     return `${what} together; without ${isPair ? 'either' : 'any one'} of them, the same run keeps ${them}`;
   if (how === 'each')
     return `${what}; the same run keeps ${them} only without ${isPair ? 'both' : 'all of them'}`;
   return what;
+}
+
+/** Lists the defects with their fixes. If all have the same, it's given once. */
+function defectsText(defects: readonly string[], release: string | undefined): string {
+  const fixes = new Set(defects.map((issue) => fixedText(issue, release)));
+  if (defects.length > 1 && fixes.size === 1) return `${listed(defects)} (each ${[...fixes].join()})`;
+  return listed(defects.map((issue) => `${issue} (${fixedText(issue, release)})`));
 }

@@ -84,6 +84,10 @@ describe('the report of a known defect', () => {
     expect(report).not.toContain('With --release');
   });
 
+  it('fits one screen with three defects that are to blame together', async () => {
+    expectToFitScreen(await output('run ZOOKEEPER-5094 --seed 1'));
+  });
+
   it('leaves out lesser steps of a long story to fit the screen, and has them with --verbose', async () => {
     const words = 'run ZOOKEEPER-2832 --seed 1';
     const stepsIn = (report: string): number => report.match(/^ {9}[ ▶] +[\d.]+ s {2}/gm)?.length ?? 0;
