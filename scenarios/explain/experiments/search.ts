@@ -44,7 +44,7 @@ export function* searchEdits(failure: Failure, reruns: Reruns): Test<Found> {
     trials,
     MAX_SETTINGS,
   );
-  const isSolved = [...load, ...pointed].some(isWhole);
+  const isSolved = [...load, ...ofFaults.trials, ...pointed].some(isWhole);
   const guessed =
     isSolved || failure.of !== 'expectation' ? [] : yield* firstThatHelp(guesses(clues), trials, 1, pointed);
   const hasNews = [...load, ...pointed, ...guessed].some(isWhole);
@@ -52,7 +52,9 @@ export function* searchEdits(failure: Failure, reruns: Reruns): Test<Found> {
   const last = isShown ? (yield* trials.run(without([sole]), true)).trial : undefined;
   const otherEdits = [...trials.unhelpful.values()];
   reruns.allow(RERUNS.ofDefect, MIN_EVENTS);
-  const blamed = mayBeDefect(clues) ? yield* defectTrial(trials) : undefined;
+  // Slow replies point to no defect by themselves, so their search is skipped if something else explains them.
+  const isExplained = failure.outage === undefined && [...load, ...ofFaults.trials].some(isWhole);
+  const blamed = !isExplained && mayBeDefect(clues) ? yield* defectTrial(trials) : undefined;
 
   const causes = byEffect([...load, ...ofFaults.trials]);
   const settings = byEffect([...(blamed ? [blamed.trial] : []), ...pointed, ...guessed]).slice(

@@ -93,7 +93,7 @@ const SERVERS: readonly Row[] = [
     return [
       ...ofEnsemble('connectToLearnerMasterLimit', Math.min(syncLimit, Math.ceil(initLimit / 4))),
       ...ofEnsemble('initLimit', Math.ceil(initLimit / 4)),
-    ];
+    ].map(({ vary }) => ({ vary, topic: 'ensemble.initLimit' }));
   },
   (clues) =>
     (clues.stoodIn('synchronization', 'serverLooking') ||

@@ -16,7 +16,7 @@ import type { Failure, Observed } from './failures.ts';
 import { NO_EDIT } from './input.ts';
 import type { Reruns, Test } from './reruns.ts';
 
-/** How many seeds must fail without the edit. An outage of the ensemble or at a limit leaves little to chance. */
+/** How many seeds must fail without the edit: fewer if all of them do, since chance then has little say. */
 const FAILING_SEEDS = { certain: 3, chancy: 5 };
 const MAX_SEEDS = 24;
 /** A failure that fewer than one in this many seeds have is too rare to tell an edit's effect from luck. */
@@ -122,10 +122,13 @@ export class FailureTrials {
   *#findBaseline(): Test<Baseline> {
     const own = this.#own;
     const runs = [own];
-    const wanted = isCertain(this.failure) ? FAILING_SEEDS.certain : FAILING_SEEDS.chancy;
+    const wanted = (): number =>
+      isCertain(this.failure) || this.#failed(runs) === runs.length
+        ? FAILING_SEEDS.certain
+        : FAILING_SEEDS.chancy;
     const most = this.reruns.subject.plan.real ? 1 : Math.min(MAX_SEEDS, 1 + this.reruns.affordable / 3);
     let next = isNumber(own.seed) ? Number(own.seed) + 1 : 1;
-    while (this.#failed(runs) < wanted && runs.length + 1 <= Math.min(most, RARE * this.#failed(runs))) {
+    while (this.#failed(runs) < wanted() && runs.length + 1 <= Math.min(most, RARE * this.#failed(runs))) {
       const seed = String(next++);
       const run = yield* this.reruns.run(NO_EDIT, seed);
       if (run === undefined || this.failure.figure?.startsLate?.(run) === true) break;
