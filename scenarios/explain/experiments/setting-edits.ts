@@ -83,7 +83,8 @@ const SERVERS: readonly Row[] = [
   (clues) => {
     const { syncLimit } = clues.plan.ensemble;
     const lower = Math.max(LOWEST_SYNC_LIMIT, Math.floor(syncLimit / 2));
-    const isDetecting = clues.waited('syncLimit') || clues.stoodIn('detection');
+    const isDetecting =
+      clues.waited('syncLimit') || (clues.stoodIn('detection') && !clues.waited('initLimit'));
     return isDetecting && lower < syncLimit && ofEnsemble('syncLimit', lower);
   },
   (clues) => {
