@@ -23,7 +23,7 @@ export const sendsAsync = ({ otherLines }: EnsembleConfig, version: string): boo
   pairsIn(otherLines).get(ASYNC_SENDING)?.toLowerCase() === 'true' && readsAsyncSending(version);
 
 /** Whether a line `learner.asyncSending` in a zoo.cfg has an effect in this release. */
-export const readsAsyncSending = (version: string): boolean =>
+const readsAsyncSending = (version: string): boolean =>
   compareVersions(version, '3.6.3') >= 0 && version !== '3.7.0';
 
 export class LeaderOutput {

@@ -173,7 +173,7 @@ function exampleGroup(runs: ScenarioRuns): readonly Group<RunRequest>[] {
     name: `seed ${request.seed}`,
     text,
     cells: [],
-    next: toldSeeds.includes(request.seed) ? [] : figures.causeText().map(asPrinted),
+    next: toldSeeds.includes(request.seed) ? [] : figures.faultsText().map(asPrinted),
     run: request,
     repeat,
   }));

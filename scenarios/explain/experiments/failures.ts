@@ -92,7 +92,10 @@ export function missedExpectation(index: number, plan: RunPlan, result: RunResul
   const named = [wanted, ...line].map((one) => ('client' in one ? one.client : undefined));
   const clients = [chain?.wait?.client, ...named, ...(outage ? victimsOf(outage) : [])];
   const victims = [...new Set(clients.filter((name) => name !== undefined))];
-  const figure = outage ? lengthOf(outage, chain.outage.of) : slowestReply(wanted, result, chain);
+  // A client's wait may span several outages, and the length of just one would contradict the headline.
+  const isWhole = outage !== undefined && Math.abs((chain?.wait?.ms ?? outage.ms) - outage.ms) < 1;
+  const figure =
+    isWhole && chain?.outage ? lengthOf(outage, chain.outage.of) : slowestReply(wanted, result, chain);
   return { of: 'expectation', chain, wanted, outage, victims, isIn, figure };
 }
 

@@ -126,8 +126,18 @@ const SERVERS: readonly Row[] = [
     clues.stoodIn(...WORK) && [setting({ 'data.size': `${Math.ceil(clues.plan.data.bytes / 4e6)}MB` })],
   (clues) =>
     clues.failure.wanted?.kind === 'znode' &&
-    clues.steps.some(({ value }) => 'container' in value || 'ttl' in value) &&
-    ofEnsemble('containerCheckInterval', '1s'),
+    clues.steps.some(({ value }) => 'container' in value || 'ttl' in value) && [
+      ...ofEnsemble('containerCheckInterval', '1s'),
+      ...ofEnsemble('containerMaxNeverUsedInterval', '0s'),
+    ],
+  (clues) => {
+    const isBlocked = clues.links.some(({ proof }) => proof.event === 'socketFull');
+    return (
+      isBlocked &&
+      clues.at('ensemble.otherLines') === undefined &&
+      ofEnsemble('otherLines', 'learner.asyncSending=true')
+    );
+  },
 ];
 
 const PLATFORM: readonly Row[] = [

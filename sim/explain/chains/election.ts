@@ -17,7 +17,7 @@ interface Candidate {
 }
 
 /** Each of these events means that a server no longer takes part in an election. */
-export const ELECTION_ENDS = ['elected', 'crashed', 'exited'] as const;
+const ELECTION_ENDS = ['elected', 'crashed', 'exited'] as const;
 
 /**
  * Finds the servers that have voted in an election. `earlier` has the events up to the victory, oldest first.
@@ -28,7 +28,7 @@ export const ELECTION_ENDS = ['elected', 'crashed', 'exited'] as const;
  * - An earlier election may have had the same number. So a server does not count if its part had ended before the
  *   winner voted for itself.
  */
-export function candidatesOf(
+function candidatesOf(
   earlier: readonly TraceRecord[],
   { leader, round }: Election,
 ): ReadonlyMap<Party, Candidate> {
@@ -81,7 +81,7 @@ export function reasonOfElection(
  * Names the first respect in which the winner is better. FastLeaderElection.totalOrderPredicate compares candidates by
  * epoch, then by the end of the log, and then by server number.
  */
-export function whyBetter(winner: Vote, rival: Vote, nameOf: PartyNames): string {
+function whyBetter(winner: Vote, rival: Vote, nameOf: PartyNames): string {
   if (winner.peerEpoch !== rival.peerEpoch)
     return `it knows epoch ${winner.peerEpoch}, and ${nameOf(rival.leader)} only ${rival.peerEpoch}`;
   if (winner.zxid !== rival.zxid)

@@ -76,7 +76,7 @@ function changeText({ txn, path, verb, isExpiry, session, call }: ZnodeChange, o
 }
 
 /** Whether the client of a committed write got an error instead of the answer, or crashed before the answer came. */
-export const isAnswerLost = (call: ClientCall | undefined): boolean =>
+const isAnswerLost = (call: ClientCall | undefined): boolean =>
   call?.endedAt !== undefined && call.answer?.err !== ErrorCode.OK;
 
 function outcomeText(call: ClientCall): string {

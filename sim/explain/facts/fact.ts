@@ -8,7 +8,7 @@ import type { ClientCall, HistoryFact } from '../code/znode-history.ts';
 import type { Recorded } from '../recording.ts';
 
 /** The start of a fault, with the processes that it hit. */
-export interface FaultFact {
+interface FaultFact {
   readonly kind: 'fault';
   readonly index: number;
   readonly fault: PastFault;

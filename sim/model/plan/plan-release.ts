@@ -45,7 +45,7 @@ export const releaseOfClient = ({ release }: RunPlan, { library }: ClientPlan): 
   knownRelease(library?.release ?? release);
 
 /** When the library of this client resolves host names, and which of the names must resolve. */
-export const nameRulesOf = (plan: RunPlan, client: ClientPlan): NameRules =>
+const nameRulesOf = (plan: RunPlan, client: ClientPlan): NameRules =>
   libraryOf(client).names(releaseOfClient(plan, client));
 
 /** Whether the client is behind a headless service, and keeps dialling the first address that its JVM has cached. */

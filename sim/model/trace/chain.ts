@@ -85,7 +85,7 @@ export interface Proof {
   readonly index: number;
 }
 
-export interface ChainRule {
+interface ChainRule {
   readonly id: string;
   readonly text: string;
 }

@@ -1,13 +1,13 @@
 /** Holds the explanations of waits in random scenarios, with up to three faults of any kind, against two laws. */
 import { expect, it } from 'vitest';
-import { withExplanation } from '../../../scenarios/explain/experiments/explain.ts';
+import { stringify } from 'yaml';
 import { randomFor } from '../../../scenarios/fuzz/generator/random-source.ts';
 import { sum } from '../../../sim/kernel/numbers.ts';
-import { runSimulation } from '../../../sim/run/simulation.ts';
 import type { Chain } from '../../../sim/model/trace/chain.ts';
 import type { RunResult } from '../../../sim/model/trace/result.ts';
 import { seedCount } from '../../support/nightly.ts';
-import { drawScenario, load, type Mapping } from '../../tools/passes/draw.ts';
+import { explained } from '../../support/scenarios/explained.ts';
+import { drawScenario, type Mapping } from '../../tools/passes/draw.ts';
 
 const SEEDS = Array.from({ length: seedCount({ always: 60, nightly: 600 }) }, (_, index) => index + 1);
 /** The further runs of one scenario may cost so many events. */
@@ -33,23 +33,24 @@ function withLimits(seed: number): Mapping {
   };
 }
 
-const results = SEEDS.map((seed) => {
-  const plan = load(withLimits(seed));
-  return withExplanation(plan, runSimulation(plan, String(seed), { checkers: false }), { left: COST });
-});
+const results = SEEDS.map(
+  (seed) => explained(stringify(withLimits(seed)), String(seed), { left: COST }).result,
+);
 
 const chainsOf = (result: RunResult): Chain[] => result.expectations.flatMap(({ chain }) => chain ?? []);
 const faultsOf = ({ links }: Chain): number[] => links.flatMap(({ fault }) => fault ?? []);
+const hasEvent = ({ links }: Chain, type: string): boolean => links.some(({ proof }) => proof.event === type);
 const outageOf = ({ outage }: Chain, result: RunResult) => outage && result[outage.of][outage.index];
 
 /** Whether the chain is about an outage that has ended, a session that has expired in silence, or a late answer. */
 function isOfEndedWait(chain: Chain, result: RunResult, index: number): boolean {
-  if (index === 1) return chain.rules.some(({ id }) => id === 'silenceExpires' || id === 'clientGivesUp');
+  if (index === 1)
+    return hasEvent(chain, 'sessionExpired') && chain.links.every(({ cause }) => cause !== 'crash');
   if (index === 2)
     return (
       result.latency.writes !== undefined &&
       result.latency.writes.worstMs > 50 &&
-      chain.rules.every(({ id }) => id !== 'lostAnswer')
+      chain.links.every(({ text }) => !/CONNECTIONLOSS|no answer/.test(text))
     );
   const isStillAway =
     index === 0 &&

@@ -12,6 +12,7 @@ function shown(calls: string, ...accused: readonly number[]): readonly number[] 
     return {
       kind: 'event',
       at: micros(at),
+      index: at,
       party: clientParty(Number(client)),
       paths: [],
       session: undefined,

@@ -105,25 +105,23 @@ describe('a change of the voters', () => {
     expect([outside(''), outside(', observers: []')]).toEqual([[], ['wipe: zk4']]);
   });
 
-  it('fails the run if it stops half way without service, and is named as the cause', () => {
+  it('fails the run if it stops half way without service, and the chain shows the restart', () => {
     const plan = story('{ at: 3s, restart: [zk1, zk2], observers: [zk1, zk2] }', { ensemble: 'servers: 4' });
     const { verdict, promises, outages } = runSimulation(plan, '1');
     expect(verdict).toBe('broken');
     expect(promises.find(({ name }) => name === 'liveness')?.givenUpBy).toBe(
       'a disagreement about the voters',
     );
-    expect(causesOf(outages.at(-1))).toContain('votersDiffer');
-    expect(whyText(outages.at(-1))).toMatch(/zk1 and zk2.*zk3 and zk4/);
+    expect(whyText(outages.at(-1))).toMatch(/zk1 and zk2 were restarted with another zoo.cfg/);
   });
 
-  it('is not the cause if too few servers run, or if the network parts them', () => {
+  it('is joined in the chain by the crash or partition that has stopped the service', () => {
     for (const fault of ['crash: [zk2, zk3]', 'isolate: [zk2, zk3]']) {
       const plan = story(`{ at: 3s, restart: zk1, observers: [zk4] }, { at: 5s, ${fault} }`, {
         ensemble: 'servers: 4',
       });
       const causes = runWithChains(plan).outages.flatMap(causesOf);
       expect(causes).toContain(fault.split(':')[0]);
-      expect(causes).not.toContain('votersDiffer');
     }
   });
 });

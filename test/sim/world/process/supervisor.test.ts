@@ -112,7 +112,7 @@ describe('a readiness probe', () => {
       `supervisor: { readiness: { ask: ${ask}, period: 1s } }\ndns: { publishAfter: 1s, onlyReady: ${onlyReady} }\n${CLIENT}`,
     );
     expect(secondsOf('serving', 1).length > 0).toBe(serves);
-    expect(result.outages.flatMap(causesOf).includes('unpublished')).toBe(!serves);
+    expect(result.outages.flatMap(causesOf).includes('unresolved')).toBe(!serves);
   });
 });
 
