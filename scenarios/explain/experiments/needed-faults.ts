@@ -2,7 +2,7 @@
  * Finds the entries of the timeline that a failure needs, by deleting them.
  *
  * The suspects are the faults that the trace shows on the way to the failure, and the last other ones. Each is deleted
- * alone. Those that change nothing are then deleted together, because they may mask each other.
+ * alone. Those that aren't needed are then deleted together, because they may mask each other.
  *
  * Example: a crash takes a voter away, a partition then cuts off another, and a pause delays the election afterwards.
  * The outage is gone without the crash or without the partition, so both are `needed`. Without the pause it's only
@@ -68,8 +68,12 @@ export function* testFaults(suspects: readonly Suspect[], trials: FailureTrials)
     if (effect !== 'unknown') tested.set(suspect, trial?.tried.ms === 0 ? 'needed' : TESTED[effect]);
     if (trial !== undefined) found.push(trial);
   }
-  const rest = [...tested].flatMap(([suspect, how]) => (how === 'none' ? suspect : []));
-  const masked = yield* faultsBehind(rest, (some): Test<Effect> => trials.screen(without(some)));
+  const rest = [...tested].flatMap(([suspect, how]) => (how === 'needed' ? [] : suspect));
+  const masked = yield* faultsBehind(rest, function* (some): Test<Effect> {
+    const effect = yield* trials.screen(without(some));
+    // A shorter wait is no news if one of these faults prolongs it by itself.
+    return effect === 'eases' && some.some((one) => tested.get(one) === 'prolongs') ? 'none' : effect;
+  });
   const { trial } = masked.length === 0 ? { trial: undefined } : yield* trials.run(without(masked), true);
   if (trial === undefined) return { tested, trials: found };
   for (const suspect of masked) tested.set(suspect, 'oneOf');

@@ -126,7 +126,7 @@ describe('a failure also gets its trials', () => {
     const plan = requestedPlan(request);
     const { result } = await finalVerdict(plan, runSimulation(plan, '1'), request);
     const base = { scenario: 'pause.yaml', isUnsaved: true };
-    expect(result?.expectations[0]?.chain?.remedies).toMatchObject([{ ...lowerLimit, base }]);
+    expect(result.expectations[0]?.chain?.remedies).toMatchObject([{ ...lowerLimit, base }]);
   });
 });
 

@@ -10,7 +10,7 @@ import type { Outage, RunResult } from '../../../sim/model/trace/result.ts';
 import type { Trial } from '../../../sim/model/trace/trial.ts';
 import { commandInFolder, newFolder } from './real-command-line.ts';
 
-export interface PrintedTrial {
+interface PrintedTrial {
   /** The sentence above the edit. */
   readonly claim: string;
   /** The flags, or the whole command. */
