@@ -39,19 +39,22 @@ export function promiseFindings(run: Run): Finding[] {
   const missed = run.result.promises
     .filter(({ kept }) => !kept)
     .toSorted((a, b) => (a.atMs ?? run.result.virtualMs) - (b.atMs ?? run.result.virtualMs));
-  const groups = groupBy(missed, (promise) =>
-    [
-      stateOfPromise(promise),
-      promise.isExpected,
-      isPromise(promise.name),
-      missed.findIndex((other) => sharesDefect(promise, other)),
-      promise.libraryDefect?.id,
-    ].join(),
-  );
   const reproduced = reproducedIn(run);
-  return [...groups.values()].map((group) => {
-    const main = group.find(({ name }) => name === reproduced) ?? mainOf(group, run.plan?.recorded?.promise);
-    return promiseFinding(main, run, group.toSpliced(group.indexOf(main), 1));
+  const headOf = (group: readonly [PromiseResult, ...PromiseResult[]]): PromiseResult =>
+    group.find(({ name }) => name === reproduced) ?? mainOf(group, run.plan?.recorded?.promise);
+  const kinds = groupBy(missed, (promise) =>
+    [stateOfPromise(promise), promise.isExpected, isPromise(promise.name), promise.libraryDefect?.id].join(),
+  );
+  // The verdict is printed before the search for defects splits a group, so the group's head has to stay first.
+  return [...kinds.values()].flatMap((kind) => {
+    const head = headOf(kind);
+    const byDefect = groupBy(kind, (promise) => missed.findIndex((other) => sharesDefect(promise, other)));
+    return [...byDefect.values()]
+      .toSorted((a, b) => Number(b.includes(head)) - Number(a.includes(head)))
+      .map((group) => {
+        const main = headOf(group);
+        return promiseFinding(main, run, group.toSpliced(group.indexOf(main), 1));
+      });
   });
 }
 
