@@ -1,7 +1,7 @@
 /** The one printer of trials. It words a trial from its edit and its measurements, and takes no sentence. */
 import { groupBy } from '../../../sim/kernel/groups.ts';
 import { counted, duration, latencyText } from '../../../sim/kernel/numbers.ts';
-import { editWords, type Trial, type TrialResult, type Trials } from '../../../sim/model/trace/trial.ts';
+import { editWords, type EditTrial, type TrialResult, type Trials } from '../../../sim/model/trace/trial.ts';
 import type { TextStyle } from '../layout/colours.ts';
 import { displayWidth, printable, shortened, truncate, wrap } from '../layout/display-width.ts';
 import { addedFlags, option } from '../layout/shell-words.ts';
@@ -21,7 +21,7 @@ export function trialParagraphs({ remedies, otherEdits = [] }: Trials): readonly
     return others === 0 ? [] : [{ text: `${counted(others, 'edit')} didn't help (see --json).`, items: [] }];
   const round = remedies[0]?.base.round === undefined ? '' : ` in round ${remedies[0].base.round}`;
   const added = remedies.find((trial) => flagsOf(trial) !== undefined);
-  const codeOf = (trial: Trial): string =>
+  const codeOf = (trial: EditTrial): string =>
     (trial.tried.range === added?.tried.range ? flagsOf(trial) : undefined) ?? commandOf(trial);
   const results = [...groupBy(remedies, ({ tried }) => resultText(tried))].map(([result, same]) => ({
     text: `With ${same.length === 1 ? 'this edit' : 'any one of these edits'}${round}, ${result}:`,
@@ -35,10 +35,10 @@ export function trialParagraphs({ remedies, otherEdits = [] }: Trials): readonly
 }
 
 /** The edit as flags to append. It needs a whole command if it replaces an option, or if shells need escapes for it. */
-const flagsOf = ({ edit, base }: Trial): string | undefined =>
+const flagsOf = ({ edit, base }: EditTrial): string | undefined =>
   edit.release !== undefined && base.release !== undefined ? undefined : addedFlags(editWords(edit));
 
-const commandOf = ({ edit, base, tried }: Trial): string =>
+const commandOf = ({ edit, base, tried }: EditTrial): string =>
   repeatCommand('run', { ...base, release: edit.release ?? base.release }, [
     tried.seeds === 1 ? '--seed' : '--seeds',
     tried.range,
@@ -47,7 +47,7 @@ const commandOf = ({ edit, base, tried }: Trial): string =>
   ]);
 
 /** What a deletion removes, or the old value of a single key. An edit of several keys speaks for itself. */
-function replacedText({ edit, base, replaces }: Trial): string | undefined {
+function replacedText({ edit, base, replaces }: EditTrial): string | undefined {
   const isDeletion = edit.vary.every((choice) => choice.endsWith('=null'));
   const [first, ...others] = replaces.filter(({ key }) => !/^sites\..*\.clients\./.test(key));
   if (first === undefined) return undefined;

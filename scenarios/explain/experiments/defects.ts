@@ -1,6 +1,6 @@
 /** Finds the known defect of a release that explains an outage or slow writes, with trials of `--release`. */
 import { withoutDefects } from '../../../protocol/release/release.ts';
-import type { Trial, TrialEdit } from '../../../sim/model/trace/trial.ts';
+import type { EditTrial, TrialEdit } from '../../../sim/model/trace/trial.ts';
 import { removableDefectsOf } from '../../history/plan-defects.ts';
 import { type Clues, WORK } from './clues.ts';
 import type { Test } from './reruns.ts';
@@ -18,7 +18,7 @@ export function mayBeDefect(clues: Clues): boolean {
 }
 
 /** Halves the known defects until one is left, and each time keeps the half without which the failure shrinks. */
-export function* defectTrial(trials: FailureTrials): Test<{ defect: string; trial: Trial } | undefined> {
+export function* defectTrial(trials: FailureTrials): Test<{ defect: string; trial: EditTrial } | undefined> {
   const { plan } = trials.reruns.subject;
   const without = (defects: readonly string[]): TrialEdit => ({
     vary: [],

@@ -11,7 +11,7 @@
 import { inTraceOrder } from '../../../sim/explain/facts/links.ts';
 import { groupBy } from '../../../sim/kernel/groups.ts';
 import type { ChainLink } from '../../../sim/model/trace/chain.ts';
-import type { Trial, TrialEdit } from '../../../sim/model/trace/trial.ts';
+import type { EditTrial, TrialEdit } from '../../../sim/model/trace/trial.ts';
 import { withAddresses } from '../../../sim/world/faults/timeline.ts';
 import type { Failure } from './failures.ts';
 import { faultsBehind } from './fault-sets.ts';
@@ -30,7 +30,7 @@ export type Tested = ReadonlyMap<Suspect, NonNullable<ChainLink['tested']> | 'no
 
 export interface FaultTrials {
   readonly tested: Tested;
-  readonly trials: readonly Trial[];
+  readonly trials: readonly EditTrial[];
 }
 
 /** The faults that a token adds have no entry in the document, so they aren't suspects. */
@@ -62,7 +62,7 @@ export const TESTED = { removes: 'needed', eases: 'prolongs', none: 'none' } as 
 
 export function* testFaults(suspects: readonly Suspect[], trials: FailureTrials): Test<FaultTrials> {
   const tested = new Map<Suspect, NonNullable<ChainLink['tested']> | 'none'>();
-  const found: Trial[] = [];
+  const found: EditTrial[] = [];
   for (const suspect of suspects) {
     const { effect, trial } = yield* trials.run(without([suspect]), suspect.isLinked);
     if (effect !== 'unknown') tested.set(suspect, trial?.tried.ms === 0 ? 'needed' : TESTED[effect]);

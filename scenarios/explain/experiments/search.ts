@@ -1,6 +1,6 @@
 /** Decides which edits to try for one failure, in which order, and when to stop. */
 import type { Chain } from '../../../sim/model/trace/chain.ts';
-import type { Trial, Trials } from '../../../sim/model/trace/trial.ts';
+import type { EditTrial, Trials } from '../../../sim/model/trace/trial.ts';
 import { type Candidate, Clues } from './clues.ts';
 import { defectTrial, mayBeDefect } from './defects.ts';
 import { guesses, pointedScalings, withoutLinkedSteps, withoutLoad } from './document-edits.ts';
@@ -81,9 +81,9 @@ function* firstThatHelp(
   candidates: readonly Candidate[],
   trials: FailureTrials,
   count: number,
-  known: readonly Trial[] = [],
-): Test<Trial[]> {
-  const found: Trial[] = [];
+  known: readonly EditTrial[] = [],
+): Test<EditTrial[]> {
+  const found: EditTrial[] = [];
   const topics = new Set(known.flatMap(({ replaces }) => replaces.map(({ key }) => key)));
   for (const { vary, topic } of candidates) {
     if (found.length === count) break;
@@ -97,7 +97,7 @@ function* firstThatHelp(
 }
 
 /** Whether the edit removes the failure for most seeds, and doesn't only shorten it. */
-const isWhole = ({ tried }: Trial): boolean => 2 * tried.failed < tried.failedBefore;
+const isWhole = ({ tried }: EditTrial): boolean => 2 * tried.failed < tried.failedBefore;
 
-const byEffect = (trials: readonly Trial[]): Trial[] =>
+const byEffect = (trials: readonly EditTrial[]): EditTrial[] =>
   trials.toSorted((a, b) => Number(isWhole(b)) - Number(isWhole(a)));

@@ -7,7 +7,12 @@
  */
 import { type Node, stringify } from 'yaml';
 import { sum } from '../../../sim/kernel/numbers.ts';
-import { editWords, type ReplacedValue, type Trial, type TrialEdit } from '../../../sim/model/trace/trial.ts';
+import {
+  editWords,
+  type ReplacedValue,
+  type EditTrial,
+  type TrialEdit,
+} from '../../../sim/model/trace/trial.ts';
 import { publicValue } from '../../format/public-value.ts';
 import { nodeAt } from '../../format/yaml/tree-edits.ts';
 import type { YamlSource } from '../../format/yaml/yaml-source.ts';
@@ -62,7 +67,7 @@ export class FailureTrials {
    * Runs the edit with all seeds, and returns the trial if it helps. `isInTrace` says that the edit deletes something
    * which the trace already shows on the way to the failure, so one seed is enough if no other has the failure.
    */
-  *run(edit: TrialEdit, isInTrace = false): Test<{ readonly effect: Effect; readonly trial?: Trial }> {
+  *run(edit: TrialEdit, isInTrace = false): Test<{ readonly effect: Effect; readonly trial?: EditTrial }> {
     const text = editWords(edit).join(' ');
     let measured = yield* this.#measure(edit, [this.#own]);
     if (helps(measured.effect)) {
@@ -139,7 +144,7 @@ export class FailureTrials {
   }
 
   /** The figures cover the seeds that one `--seeds` can name. A seed such as `27/3` isn't among them. */
-  #resultOf(all: readonly SeedRun[]): Trial['tried'] {
+  #resultOf(all: readonly SeedRun[]): EditTrial['tried'] {
     const { of, figure } = this.failure;
     const skipped = all.length > 1 && !isNumber(this.#own.seed) ? 1 : 0;
     const after = all.slice(skipped);

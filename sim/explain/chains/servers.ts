@@ -2,6 +2,7 @@
 import { groupBy, isIn } from '../../kernel/groups.ts';
 import { type Micros, micros } from '../../kernel/time.ts';
 import { isServer, type Party } from '../../model/trace/party.ts';
+import type { EventOf } from '../../model/trace/trace-events.ts';
 import { eventFact, type Facts, faultFact } from '../facts/fact.ts';
 import { ROLE_ENDS, type RunHistory } from '../history.ts';
 import type { Recorded } from '../recording.ts';
@@ -115,10 +116,14 @@ export function ofJoining(history: RunHistory, server: Party, at: Micros): Facts
     until: at,
     where: ({ learner }: { readonly learner: Party }) => learner === server,
   };
+  const host = history.plan.ensemble.servers.find(({ sid }) => sid === server)?.host;
+  const missesServer = (failed: EventOf<'connectFailed'>): boolean =>
+    isOfName(failed) && failed.address.startsWith(`${host}:`);
   return [
     eventFact(history.last('servingReadOnly', { of: server, from: since, until: at })),
     eventFact(history.last('syncDecision', byLeader)),
     eventFact(history.last('learnerDropped', byLeader)),
+    eventFact(history.last('connectFailed', { from: since, until: at, where: missesServer })),
     ...setbacks(history, { since, at }, server),
     faultFact(damageOf(history, [server], at)),
   ];
@@ -171,8 +176,12 @@ export function setbacks(history: RunHistory, { since: from, at: until }: Period
 
 const MAX_REASONS = 2;
 
+/** Whether the attempt failed because a host name didn't resolve, or resolved to an old address. */
+export const isOfName = ({ reason }: EventOf<'connectFailed'>): boolean =>
+  reason === 'unresolved' || reason === 'oldAddress';
+
 function isSetback(history: RunHistory, { event, party, at }: Recorded): boolean {
-  if (event.type === 'connectFailed') return event.reason === 'unresolved' || event.reason === 'oldAddress';
+  if (event.type === 'connectFailed') return isOfName(event);
   if (event.type === 'learnerDropped')
     return !history.isServing(event.learner, at) && !history.isDown(event.learner, at);
   if (event.type !== 'state') return true;

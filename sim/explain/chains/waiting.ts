@@ -10,7 +10,7 @@ import { lengthOf, type Stretch } from '../waits/critical-path.ts';
 import { type MeasuredWait, waitOf } from '../waits/waits.ts';
 import { closesPort, faultAmong, faultsIn, hindrance, isOfDisk, isOfProcess } from './faults.ts';
 import type { Selection } from './selection.ts';
-import { ofJoining, ofProcess, ofQuorum, ofRoleEnd } from './servers.ts';
+import { isOfName, ofJoining, ofProcess, ofQuorum, ofRoleEnd } from './servers.ts';
 
 /** A part that takes less than this share of the wait gets no facts. */
 const MIN_SHARE = 0.05;
@@ -73,9 +73,12 @@ export function ofConnectString(history: RunHistory, client: Party, at: Micros):
 /** The last attempt since the client's last connection that failed on a name, or that a server refused. */
 function failedAttempt(history: RunHistory, client: Party, at: Micros): Facts {
   const period = { from: history.connectionOf(client, at)?.at, until: at };
-  const isOfName = ({ reason }: { readonly reason: string }): boolean =>
-    reason === 'unresolved' || reason === 'oldAddress' || history.clientPlan(client)?.service !== undefined;
-  const failed = history.last('connectFailed', { ...period, of: client, where: isOfName });
+  const hasService = history.clientPlan(client)?.service !== undefined;
+  const failed = history.last('connectFailed', {
+    ...period,
+    of: client,
+    where: (one) => hasService || isOfName(one),
+  });
   const readiness = history.lastOf(['probeFailed', 'notReady'], { until: at });
   const moved = faultsIn(history).findLast(
     (fault) => fault.at <= at && ['deletedPod', 'powerLoss', 'rollout'].includes(fault.cause.id),

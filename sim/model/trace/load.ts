@@ -1,7 +1,7 @@
 /** The parts of a result that say how long clients and observers waited, and how much clients asked for. */
 import type { Sid } from '../../../protocol/ids.ts';
 import type { WorkKind } from '../catalogues/cpu-costs.ts';
-import type { Trial } from './trial.ts';
+import type { EditTrial } from './trial.ts';
 
 /** One kind of work that a server has done. `units` counts what its cost is per, such as the children of all lists. */
 export interface ServerWork {
@@ -67,7 +67,7 @@ export interface Latency {
   /** `{fromMs, averageMs}`: the second with the highest average latency. */
   readonly worstSecond: { readonly fromMs: number; readonly averageMs: number };
   /** Only for slow writes: the edits that made them faster. They have the form of a chain's `remedies`. */
-  readonly remedies?: readonly Trial[];
+  readonly remedies?: readonly EditTrial[];
   /** Only for writes: how long an fsync typically took on the disks of a quorum, while the slowest write waited. */
   readonly fsyncMs?: number;
 }

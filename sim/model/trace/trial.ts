@@ -27,7 +27,7 @@ export interface TrialBase {
 }
 
 /** An edit that helped against a failure. */
-export interface Trial {
+export interface EditTrial {
   /** The edit as flags, without shell quotes: `--vary ensemble.syncLimit=2`. */
   readonly text: string;
   readonly edit: TrialEdit;
@@ -68,7 +68,7 @@ export interface TrialResult {
 /** What the trials of one failure found. */
 export interface Trials {
   /** The edits that helped, the most informative first. */
-  readonly remedies: readonly Trial[];
+  readonly remedies: readonly EditTrial[];
   /** The edits that ran too, and didn't help enough. */
   readonly otherEdits?: readonly TrialEdit[];
 }

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { defined } from '../../../protocol/assert.ts';
 import { duration, latencyText } from '../../../sim/kernel/numbers.ts';
 import type { Outage, RunResult } from '../../../sim/model/trace/result.ts';
-import type { Trial } from '../../../sim/model/trace/trial.ts';
+import type { EditTrial } from '../../../sim/model/trace/trial.ts';
 import { commandInFolder, newFolder } from './real-command-line.ts';
 
 interface PrintedTrial {
@@ -64,7 +64,7 @@ const wordsOf = (command: string): string[] =>
 
 /** One failure of the report: whether another run has it, and how long its outage is there. */
 interface Subject {
-  readonly trials: readonly Trial[];
+  readonly trials: readonly EditTrial[];
   readonly isIn: (run: RunResult) => boolean | 'not tested';
   readonly outageMs: (run: RunResult) => number;
 }

@@ -58,6 +58,7 @@ describe('the report of a new pod', () => {
 
   it('finds the cache that keeps the only server of a client from rejoining', () => {
     const { text } = reportOf(DNS, '{ at: 20s, deletePod: zk1, restartAfter: 3s }', '1', 'zk1');
+    expect(text).toMatch(/zk\d couldn't connect to zk1:\d+: timeout at its old IP address/);
     expect(text).toContain(REMEDY);
   });
 
