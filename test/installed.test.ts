@@ -103,7 +103,7 @@ describe('the installed package', () => {
     ['fuzz --runs 5 --seed 1', 0, 'Every promise was kept in all 5 runs'],
     ['logs node_modules/zabsim/test/testdata/logs/recorded/leader-paused', 0, 'leader'],
     ['check compose.yaml --print', 0, 'tickTime=700'],
-    ['history ZABSIM-1 --real --seed 1', 1, 'The write to /order was lost'],
+    ['history ZABSIM-1 --real --seed 1', 1, 'The servers went on without 1 write'],
   ])('does `zabsim %s`', (words, status, text) => {
     expect(zabsim(words)).toEqual(ending(status, text));
   });

@@ -1,6 +1,7 @@
 /** What the explained run and the user's document offer for choosing edits. A wrong guess only costs a rerun. */
 import { maxBy } from 'es-toolkit/array';
 import type { CauseId } from '../../../sim/model/catalogues/causes.ts';
+import { definitionOf } from '../../../sim/model/catalogues/fault-kinds.ts';
 import type { ClientPlan } from '../../../sim/model/plan/client-plan.ts';
 import type { RunPlan } from '../../../sim/model/plan/plan.ts';
 import type { ChainLink } from '../../../sim/model/trace/chain.ts';
@@ -80,6 +81,12 @@ export class Clues {
       outage !== undefined &&
       timeIn(outage, ...obstacles) >= Math.max(LONG_PHASE.ms, LONG_PHASE.share * outage.ms)
     );
+  }
+
+  /** Whether one of the chain's faults killed or restarted a process. */
+  get hasEndedProcess(): boolean {
+    const kinds = this.links.flatMap(({ fault = -1 }) => this.result.faults[fault]?.kind ?? []);
+    return kinds.map(definitionOf).some(({ actsOn, lasts }) => actsOn === 'process' && lasts === 'never');
   }
 
   hasCause(...ids: readonly CauseId[]): boolean {

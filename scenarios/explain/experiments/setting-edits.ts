@@ -106,7 +106,7 @@ const SERVERS: readonly Row[] = [
     clues.result.leaders.length > 1 &&
     (expects(clues, 'leader') ||
       (clues.failure.outage !== undefined && !clues.stoodIn('detection', 'noQuorum'))) &&
-    !clues.hasCause('crash', 'powerLoss', 'deletedPod', 'restart', 'rollout') &&
+    !clues.hasEndedProcess &&
     ofEnsemble('syncLimit', ...FACTORS.map((factor) => factor * clues.plan.ensemble.syncLimit)),
   ({ parts }) =>
     parts.flatMap(({ setting: timer }) =>

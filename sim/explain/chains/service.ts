@@ -7,6 +7,7 @@ import type { Outage } from '../../model/trace/result.ts';
 import type { ClientCall } from '../code/znode-history.ts';
 import { callFact, eventFact, type Facts, faultFact, requestFact } from '../facts/fact.ts';
 import type { RunHistory } from '../history.ts';
+import type { Recorded } from '../recording.ts';
 import type { Span } from '../waits/critical-path.ts';
 import { spanOf, waitForAnswer, waitForService, waitOfEnsemble } from '../waits/waits.ts';
 import { ofConnection, ofSession, outageAt } from './clients.ts';
@@ -71,9 +72,15 @@ function ofLeaders(history: RunHistory, { from, to: until }: Span): Facts {
   ];
 }
 
-/** If a learner needed a whole snapshot in that time: the leader's decision, and why the ensemble depended on it. */
+/** A learner that doesn't serve this long after its SNAP began has held up the ensemble. */
+const SLOW_SYNC = fromMs(1000);
+
+/** If a learner took long to get a whole snapshot: the leader's decision, and why the ensemble needed that learner. */
 function ofSnapshotSync(history: RunHistory, { from, to: until }: Span): Facts {
-  const snap = history.last('syncDecision', { from, until, where: ({ mode }) => mode === 'SNAP' });
+  const isSlow = ({ at, event }: Recorded<'syncDecision'>): boolean =>
+    event.mode === 'SNAP' &&
+    !history.first('serving', { of: event.learner, from: at, until: micros(at + SLOW_SYNC) });
+  const snap = history.all('syncDecision', { from, until }).findLast(isSlow);
   if (snap === undefined) return [];
   const down = membersAt(history, snap.at).voters.filter((voter) => history.isDown(voter, snap.at));
   const damage = faultFact(damageOf(history, [snap.event.learner], snap.at));

@@ -80,15 +80,11 @@ function failedAttempt(history: RunHistory, client: Party, at: Micros): Facts {
     where: (one) => hasService || isOfName(one),
   });
   const readiness = history.lastOf(['probeFailed', 'notReady'], { until: at });
+  const lookup = history.last('lookedUp', { of: client, until: at });
+  if (failed === undefined && lookup === undefined) return [];
+  const until = failed?.at ?? lookup?.at ?? at;
   const moved = faultsIn(history).findLast(
-    (fault) => fault.at <= at && ['deletedPod', 'powerLoss', 'rollout'].includes(fault.cause.id),
+    (fault) => fault.at <= until && ['deletedPod', 'powerLoss', 'rollout'].includes(fault.cause.id),
   );
-  return failed
-    ? [
-        eventFact(failed),
-        faultFact(moved),
-        eventFact(history.last('lookedUp', { of: client, until: at })),
-        eventFact(readiness),
-      ]
-    : [];
+  return [eventFact(failed), faultFact(moved), eventFact(lookup), failed && eventFact(readiness)];
 }

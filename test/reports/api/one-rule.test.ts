@@ -346,7 +346,7 @@ describe('a property', () => {
       );
 
     it('fails without a matcher, shrinks, and shows the evidence', async () => {
-      await expect(looking(() => undefined)).rejects.toThrow(/entered `billing`.*ZABSIM_REPEAT=.*no faults/s);
+      await expect(looking(() => undefined)).rejects.toThrow(/entered `billing`.*ZABSIM_REPEAT=/s);
     });
 
     it.each<[string, (result: RunResult) => unknown]>([

@@ -58,7 +58,7 @@ describe('--json', () => {
   it('prints one object per run, each on one line, and nothing else on standard output', async () => {
     const run = await zabsim('run quiet.yaml demanding.yaml --seeds 1..3 --json --trace');
     expect(seedsIn(run.stdout)).toEqual(['1', '2', '3', '1', '2', '3']);
-    expect(run.stderr).toMatch(/0\.\d{6}s {2}\w+ +votes for /);
+    expect(run.stderr).toMatch(/0\.\d{6}s {2}\w+ +voted for /);
   });
 
   it('prints the scenario as the user named it', async () => {
@@ -227,7 +227,7 @@ describe('--trace', () => {
     const run = await zabsim('run quiet.yaml --seed 1 --trace');
     const lines = run.stdout.split('\n');
     expect(lines[0]).toMatch(/^ {3}0\.\d{6}s {2}\S/);
-    expect(run.stdout).toMatch(/^ {3}0\.100000s {2}master01 +starts$/m);
+    expect(run.stdout).toMatch(/^ {3}0\.100000s {2}master01 +started$/m);
     expect(lines.filter((line) => /^ +\d+\.\d{6}s {2}\S+ +applies /.test(line))).toHaveLength(
       // Each server applies a session and a write of Alice, and the same of the client of settling.
       3 * 4,

@@ -282,16 +282,20 @@ describe('the reason of a failure', () => {
   const lateName = '{ at: 15s, deletePod: zk1, restartAfter: 20s }, { at: 90s, crash: zk2, forGood: true }';
 
   it.each([
+    ['library: { java: 3.4.10 }', REPLACE_ALL, /cached the addresses.*were deleted.*old IP address/s],
+    ['library: { curator: 3.5.4 }', REPLACE_ALL, /cached the addresses.*old IP address/s],
+    ['library: go', REPLACE_ALL, /cached the addresses.*were deleted.*old IP address/s],
     [
-      'library: { java: 3.4.10 }',
-      REPLACE_ALL,
-      /Java client 3\.4\.10 does that only once.*were deleted.*kept the old address/s,
+      'library: go',
+      LOSE_ONE,
+      /lost power.*couldn't create a ZooKeeper client.*zk3:2181: the name didn't resolve/s,
     ],
-    ['library: { curator: 3.5.4 }', REPLACE_ALL, /Curator on ZooKeeper 3\.5\.4 does that only once/],
-    ['library: go', REPLACE_ALL, /go-zookeeper does that only once\..*kept the old address of zk/s],
-    ['library: go', LOSE_ONE, /lost power.*no client from go-zookeeper, because zk3 did not resolve/s],
-    ['library: { java: 3.5.4 }, servers: [zk1, zk2]', lateName, /was deleted.*and did not find zk1/s],
-  ])('names the library that has lost the servers: %s', (client, faults, reason) => {
+    [
+      'library: { java: 3.5.4 }, servers: [zk1, zk2]',
+      lateName,
+      /was deleted.*cached the addresses of zk2:2181\./s,
+    ],
+  ])('shows the lookup by which the client lost its servers: %s', (client, faults, reason) => {
     expect(linksOf(client, faults)).toMatch(reason);
   });
 
@@ -301,6 +305,6 @@ describe('the reason of a failure', () => {
       '{ at: 30s, deletePod: all }, { at: 31s, crash: all, forGood: true }',
     );
     expect(links).toMatch(/deleted/);
-    expect(links).not.toMatch(/only once|old address/);
+    expect(links).not.toMatch(/cached|old IP address/);
   });
 });
