@@ -18,7 +18,9 @@ export interface TrialParagraph {
 export function trialParagraphs({ remedies, otherEdits = [] }: Trials): readonly TrialParagraph[] {
   const others = otherEdits.length;
   if (remedies.length === 0)
-    return others === 0 ? [] : [{ text: `${counted(others, 'edit')} didn't help (see --json).`, items: [] }];
+    return others === 0
+      ? []
+      : [{ text: `${counted(others, 'edit')} didn't fix it (see --json).`, items: [] }];
   const round = remedies[0]?.base.round === undefined ? '' : ` in round ${remedies[0].base.round}`;
   const added = remedies.find((trial) => flagsOf(trial) !== undefined);
   const codeOf = (trial: EditTrial): string =>
@@ -27,7 +29,7 @@ export function trialParagraphs({ remedies, otherEdits = [] }: Trials): readonly
     text: `With ${same.length === 1 ? 'this edit' : 'any one of these edits'}${round}, ${result}:`,
     items: same.map((trial) => ({ code: codeOf(trial), note: replacedText(trial) })),
   }));
-  const rest = others === 0 ? [] : [`${counted(others, 'other edit')} didn't help.`];
+  const rest = others === 0 ? [] : [`${counted(others, 'other edit')} didn't fix it.`];
   const save = added?.base.isUnsaved === true ? 'save the scenario and add the edit' : 'add it';
   const text = [...rest, ...(added ? [`To run an edit, ${save} to:`] : [])].join(' ');
   const items = added ? [{ code: commandOf({ ...added, edit: { vary: [] } }) }] : [];

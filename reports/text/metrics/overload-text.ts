@@ -42,15 +42,15 @@ export function sendersText(senders: readonly Sender[] = []): string {
   return loads.length === 0 ? '' : ` The most load was ${listed(loads)}.`;
 }
 
-/** The worst overload with its peak, and the other servers that had one. Empty if there was none. */
+/** The worst overload, and the other servers that had one. Empty if there was none. */
 export function overloadText(overloads: readonly Overload[] = []): string[] {
   const worst = overloads.find(({ feedsItself }) => feedsItself) ?? overloads[0];
   if (worst === undefined) return [];
-  const { server, fromMs, toMs, peakCores, longestWaitMs, work } = worst;
+  const { server, fromMs, toMs, longestWaitMs, work } = worst;
   const until = toMs === undefined ? 'until the end' : `to ${duration(toMs)}`;
   const sentences = [
     `${server} was saturated from ${duration(fromMs)} ${until}, and ${workText(work)}.${sendersText(worst.senders)}`,
-    `At the peak it used ${peakCores} ${peakCores === 1 ? 'core' : 'cores'}, and work waited up to ${latencyText(longestWaitMs)} for one of its threads.`,
+    `Work waited up to ${latencyText(longestWaitMs)} for one of its threads.`,
     ...othersText(worst, overloads),
   ];
   return [sentences.join(' '), ...(worst.feedsItself ? [stormText(worst)] : [])];

@@ -99,6 +99,7 @@ const SERVERS: readonly Row[] = [
   (clues) =>
     (clues.stoodIn('synchronization', 'serverLooking') ||
       clues.waited('snapshot') ||
+      clues.links.some(({ proof }) => proof.event === 'syncDecision') ||
       expects(clues, 'state', 'live')) &&
     ofEnsemble('initLimit', 8 * clues.plan.ensemble.initLimit),
   // A longer syncLimit avoids an election that a pause or a slow link has caused.
@@ -119,7 +120,9 @@ const SERVERS: readonly Row[] = [
   (clues) => {
     const { cpu } = clues.plan;
     const isBusy = clues.waited('cores') || clues.result.overloads !== undefined;
-    return cpu !== undefined && isBusy && [setting({ 'cpu.cores': 4 * cpu.cores })];
+    return (
+      cpu !== undefined && isBusy && [4, 16].map((factor) => setting({ 'cpu.cores': factor * cpu.cores }))
+    );
   },
   (clues) =>
     clues.plan.data !== undefined &&

@@ -116,15 +116,17 @@ function answers(history: RunHistory, wanted: Wanted<'answers'>): Start {
     call.answer === undefined || timeOf(call) !== call.endedAt
       ? result === 'unknown'
       : isResult(result, call.answer);
-  // If too few calls had the wanted result, the chain explains the most frequent other result. It takes the middle call
-  // with that result, because the first and last ones lie where the cause only begins or ends.
+  // If too few calls had the wanted result, the chain explains the most frequent other result. It takes the first call
+  // that a server refused. Of lost calls it takes the middle one, as the cause only begins or ends at the others.
   const [others = []] = [
     ...groupBy(
       calls.filter((call) => !hasResult(call)),
       errorOf,
     ).values(),
   ].toSorted((a, b) => b.length - a.length);
-  const call = calls.filter(hasResult)[max] ?? others[Math.floor(others.length / 2)];
+  const call =
+    calls.filter(hasResult)[max] ??
+    others[others[0]?.answer && hasReply(others[0].answer) ? 0 : Math.floor(others.length / 2)];
   if (call === undefined)
     return [
       end,
@@ -195,12 +197,18 @@ function leader(history: RunHistory, wanted: Wanted<'leader'>): Start {
   if (surplus !== undefined) return [surplus.at, ofEvent(history, surplus)];
   const at = endOf(history, wanted);
   const open = history.run.outages.find(({ ensemble, toMs: to }) => ensemble && to === undefined);
+  const late = eventFact(history.first('established', { from: at }));
   const lastFault = faultsIn(history).findLast((fault) => fault.at <= at && fault.targets.some(isServer));
   const subject = server ?? history.leaderAt(at);
   return [
     at,
     joined(open && ofOutage(history, open), {
-      facts: [...(subject === undefined ? [] : ofRole(history, subject, at)), faultFact(lastFault)],
+      facts: [
+        ...(subject === undefined
+          ? [...ofQuorum(history, at), ...setbacks(history, { at }), late]
+          : ofRole(history, subject, at)),
+        faultFact(lastFault),
+      ],
     }),
   ];
 }

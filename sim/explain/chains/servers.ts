@@ -70,7 +70,9 @@ export function ofRoleEnd(history: RunHistory, server: Party, at: Micros): Facts
   const end = history.lastOf(ROLE_ENDS, { of: server, until: at });
   if (end === undefined) return [];
   if (end.event.type !== 'stoppedServing') return ofProcess(history, server, end.at);
-  const leader = history.last('elected', { of: server, until: micros(end.at - 1) })?.event.leader ?? server;
+  const elected = history.last('elected', { of: server, until: micros(end.at - 1) });
+  const leader = elected?.event.leader ?? server;
+  const leaderCrash = history.lastOf(['crashed', 'exited'], { of: leader, from: elected?.at, until: end.at });
   const leaderEnd = history.last('stoppedServing', {
     of: leader,
     from: history.last('established', { until: end.at })?.at,
@@ -79,7 +81,7 @@ export function ofRoleEnd(history: RunHistory, server: Party, at: Micros): Facts
   return [
     eventFact(end),
     faultFact(hindrance(history, server, leader, { at: end.at }, [server, leader])),
-    ...ofProcess(history, leader, end.at),
+    ...ofProcess(history, leader, leaderCrash?.at ?? end.at),
     ...ofQuorum(history, end.at, leader),
     eventFact(leaderEnd),
   ];
@@ -90,21 +92,22 @@ export function ofRole(history: RunHistory, server: Party, at: Micros): Facts {
   if (history.isDown(server, at)) return ofProcess(history, server, at);
   const elected = history.last('elected', { of: server, until: at });
   const leader = elected?.event.leader ?? server;
+  const isServing = history.isServing(server, at);
   const ownVote = history.last('voteChanged', {
     of: server,
     until: at,
     where: (vote) => vote.leader === server,
   });
   return [
-    eventFact(elected),
+    isServing || leader === server ? eventFact(elected) : undefined,
     eventFact(history.last('established', { until: at })),
     faultFact(hindrance(history, server, leader, { at }, [server])),
     ...ofProcess(history, leader, at),
     ...ofQuorum(history, at, server),
     ...ofRoleEnd(history, server, at),
-    leader === server ? undefined : eventFact(ownVote),
+    leader === server || !isServing ? undefined : eventFact(ownVote),
     elected && faultFact(faultAmong(history, { at: elected.at }, ({ targets }) => targets.some(isServer))),
-    ...(history.isServing(server, at) ? [] : ofJoining(history, server, at)),
+    ...(isServing ? [] : ofJoining(history, server, at)),
   ];
 }
 
@@ -121,8 +124,9 @@ export function ofJoining(history: RunHistory, server: Party, at: Micros): Facts
     isOfName(failed) && failed.address.startsWith(`${host}:`);
   return [
     eventFact(history.last('servingReadOnly', { of: server, from: since, until: at })),
-    eventFact(history.last('syncDecision', byLeader)),
-    eventFact(history.last('learnerDropped', byLeader)),
+    // The first attempt to synchronize is shown, and later ones only count as repetitions of its end.
+    eventFact(history.first('syncDecision', byLeader)),
+    ...history.all('learnerDropped', byLeader).map((one) => eventFact(one)),
     eventFact(history.last('connectFailed', { from: since, until: at, where: missesServer })),
     ...setbacks(history, { since, at }, server),
     faultFact(damageOf(history, [server], at)),

@@ -9,7 +9,7 @@ import { errorOfAnswer, hasReply } from '../../model/trace/answers.ts';
 import { type Party, processOf } from '../../model/trace/party.ts';
 import { pathsIn } from '../code/scope.ts';
 import type { ClientCall, ZnodeChange } from '../code/znode-history.ts';
-import { callFact, eventFact, type Facts, faultFact } from '../facts/fact.ts';
+import { callFact, eventFact, type Facts, faultFact, requestFact } from '../facts/fact.ts';
 import type { RunHistory } from '../history.ts';
 import { ofConnection, ofSession, ofUnserved } from './clients.ts';
 import { damageOf, faultAmong, faultsIn, makesLag } from './faults.ts';
@@ -137,7 +137,7 @@ function ofState(history: RunHistory, call: ClientCall, at: Micros): Facts {
         ...(needsParent && path !== '/' ? changesTo(history, parentOf(path), at, false).slice(0, 1) : []),
       ];
     });
-  return [...ofPaths, ...logins.slice(-1).map((login) => callFact(login))];
+  return [...ofPaths, ...logins.slice(-1).map((login) => requestFact(login))];
 }
 
 /** The last write to each znode that defines a quota on the path or on one of its ancestors. */

@@ -6,6 +6,7 @@ import { ErrorCode, errorName } from '../../../protocol/errors.ts';
 import { formatZxid } from '../../../protocol/zxid.ts';
 import { counted } from '../../kernel/numbers.ts';
 import { timeText } from '../../kernel/quantities.ts';
+import { textOfData } from '../expectations/contents.ts';
 import { errorOfAnswer } from './answers.ts';
 import type { EventOf } from './trace-events.ts';
 
@@ -52,12 +53,15 @@ function argumentsOf(body: RequestBody): readonly string[] {
     const watches = lists.flatMap(([kind, paths]) => (paths.length === 0 ? [] : `${kind} ${few(paths)}`));
     return [...watches, `has seen ${formatZxid(body.relativeZxid)}`];
   }
-  if (body.op === 'auth') return [body.scheme];
+  if (body.op === 'auth') return [body.scheme === 'digest' ? `digest:${userOf(body.auth)}` : body.scheme];
   if (body.op === 'addWatch') return [body.mode === 0 ? 'persistent' : 'persistent, recursive'];
   if ('watch' in body) return body.watch ? ['with a watch'] : [];
   if ('version' in body) return body.version === -1 ? [] : [`if version ${body.version}`];
   return [...createModeOf(body), ...('ttl' in body ? [`TTL ${timeText(body.ttl)}`] : [])];
 }
+
+/** The user of a digest login, without the password that follows it. */
+const userOf = (auth: Data): string => /^[^:]*(?=:)/.exec(textOfData(auth))?.[0] ?? '';
 
 type Answer = Pick<EventOf<'answered'>, 'err' | 'body'>;
 

@@ -197,7 +197,11 @@ export const SERVER_EVENTS: Definitions<ServerEvent> = {
     kind: 'sync',
     mattersTo: 'process',
     isNarrated: true,
-    sentence: ({ reason }) => `stopped serving clients${withReason(reason)}`,
+    sentence({ reason }, naming) {
+      const leader = naming.leader?.();
+      const under = leader === undefined || leader === naming.self ? '' : ` under ${naming.nameOf(leader)}`;
+      return `stopped serving clients${under}${withReason(reason)}`;
+    },
   },
   snapshotInstalled: {
     fields: { zxid: number },

@@ -125,7 +125,7 @@ const ROWS: Readonly<Record<string, Row>> = {
   'a quota without its usage': [quota('countHardLimit=2', true, 'other'), 'zookeeper_other'],
   'a TTL that has passed': [ttl('2s'), 'TTL 2s', 'ensemble.containerCheckInterval=1s'],
   'a TTL that has not passed': [ttl('30s'), 'TTL 30s'],
-  'a password in an ACL': [digest('secret'), 'auth (digest)'],
+  'a password in an ACL': [digest('secret'), 'a called auth (digest:u).'],
   'another hash in an ACL': [digest('b3RoZXI='), 'got NOAUTH'],
 };
 

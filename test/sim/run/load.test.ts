@@ -145,10 +145,10 @@ duration: 8s
 expect: [{ latency: reads, client: reader, atMost: 400ms }]
 `;
 
-  it('is reported with its server, its work and its peak', () => {
+  it('is reported with its server, its work and its clients', () => {
     expect(overloadText(explained(listing(1000)).overloads)).toEqual([
       expect.stringMatching(
-        /^zk1 was saturated from 5\.0 s to 6\.\d s, and sent [\d,]+ lists of 300 children\. At the peak it used 0\.05 cores/,
+        /^zk1 was saturated from 5\.0 s to 6\.\d s, and sent [\d,]+ lists of 300 children\. The most load was [\d,]+ getChildren requests .*Work waited up to/,
       ),
     ]);
   });
@@ -169,9 +169,7 @@ expect: [{ latency: reads, client: reader, atMost: 400ms }]
     const result = explained(listing(1000));
     const chain = result.expectations[0]?.chain;
     const phases = chain?.wait && waitSentences(chain.wait);
-    expect(phases?.join()).toMatch(
-      /zk1's CPU was busy: it sent [\d,]+ lists of 300 children in 0\.\d s/,
-    );
+    expect(phases?.join()).toMatch(/zk1's CPU was busy: it sent [\d,]+ lists of 300 children in 0\.\d s/);
     expect(chain?.remedies.find(({ text }) => text === '--vary cpu.cores=0.2')?.tried.failed).toBe(0);
   });
 
