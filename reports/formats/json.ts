@@ -91,7 +91,7 @@ export function runJson(
 }
 
 const outageJson = (outage: Outage) =>
-  fields(outage, 'fromMs', 'toMs', 'ms', 'ensemble', 'clients', 'notBack', 'neverWrites', 'chain');
+  fields(outage, 'fromMs', 'toMs', 'ms', 'ensemble', 'clients', 'notBack', 'neverWrites', 'limit', 'chain');
 
 const promiseJson = (promise: PromiseResult) => ({
   ...fields(promise, 'name', 'kept', 'checked', 'evidence', 'voidedBy', 'unknown', 'knownGap'),

@@ -43,7 +43,10 @@ export function historyOfCheck(history: RunHistory, { promise, contradiction }: 
   );
   const judged = judgedCalls(violation, all);
   const failing = judged.at(-1);
-  const past = failing?.at === until ? all.slice(0, all.indexOf(failing) + 1) : all;
+  // A library may fail the code for a lost connection just before the trace has the answer to the call that was lost.
+  const isPast = ({ index, kind, party }: HistoryFact): boolean =>
+    failing?.at !== until || index <= failing.index || (kind === 'outcome' && party === failing.party);
+  const past = all.filter(isPast);
   const run = wholeRunOf(history);
   const facts = tellingFacts(past, parties, run);
 

@@ -318,7 +318,7 @@ export interface Outage {
   readonly chain?: Chain | undefined;
   /** The state of the servers meanwhile, the longest first. It is for judges, and `--json` leaves it out. */
   readonly obstacles: readonly { readonly why: Obstacle; readonly ms: number }[];
-  /** The limit that one client ran into. `--json` leaves it out, because the chain has it. */
+  /** The limit that one client ran into, such as maxClientCnxns or jute.maxbuffer. */
   readonly limit?: Limit | undefined;
 }
 

@@ -205,7 +205,7 @@ const worker = async (zk, { sleep, enter, leave }) => {
 await check({ alice: worker, bob: worker }, { runs: 5, seed: 1 });`;
   const folder = exampleProject([['lock.mjs', test]]);
   const { output } = nodeIn(folder, 'lock.mjs');
-  expect(output).toMatch(/the work of alice and bob was stretched for \d+m?s; at the first stretched wait/);
+  expect(output).toMatch(/alice +was held up in `job` by the `stretch` fault[^]*a timer that was due at/);
   const [, file = ''] = /saved +(\S+\.yaml)/.exec(output) ?? [];
   const [, fingerprint = 'none'] = /fingerprint (\w+)/.exec(output) ?? [];
   const replayed = nodeIn(folder, 'node_modules/zabsim/dist/bin/zabsim.cjs', 'run', file, '--json');

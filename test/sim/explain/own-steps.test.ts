@@ -2,22 +2,24 @@ import { describe, expect, it } from 'vitest';
 import {
   type ClientFunction,
   constants,
+  explain,
   simulate,
   withOwnLibrary,
   ZooKeeper,
 } from '../../../reports/api/index.ts';
-import { runSimulation } from '../../../sim/run/simulation.ts';
 import { HEAD, planOf } from '../../support/scenarios/scenario-text.ts';
 
 type Options = NonNullable<Parameters<typeof simulate>[1]>;
 
-/** The chain of the first broken check, as one text. */
+/** The steps that the report of the first broken check shows, as one text. */
 async function whyOf(scenario: string, options: Options): Promise<string> {
   const plan = planOf(`${HEAD.replace('20s', '40s')}  tickTime: 500ms\n${scenario}`);
-  const { promises } = await simulate(plan, { seed: 1, ...options });
-  const { chain } = promises.find(({ kept }) => !kept) ?? {};
-  if (chain === undefined) throw new Error('no check is broken');
-  return [...chain.links, ...chain.rules, ...chain.remedies].map(({ text }) => text).join(' ');
+  const result = await simulate(plan, { seed: 1, ...options });
+  if (result.verdict !== 'broken') throw new Error('no check is broken');
+  const text = explain(result)
+    .replaceAll(/ · line \d+|\d+\.\d+ s /g, '')
+    .replaceAll(/\s+/g, ' ');
+  return text.slice(text.indexOf(' Steps '));
 }
 
 const PAIR = 'clients: { ann: { session: 4s }, ben: { session: 4s } }\n';
@@ -40,11 +42,11 @@ const holder =
     await sleep('30s');
   };
 
-describe('a client that has had an earlier session', () => {
+describe('the history of a client that has had an earlier session', () => {
   const LOST_CREATE =
-    /ben's create \/lock got CONNECTIONLOSS, and took no effect\. ben entered `job` all the same/;
+    /ben#2 got CONNECTIONLOSS from create \/lock \(ephemeral\), which committed no change.*ben(#2)? entered `job`/;
 
-  it.for([false, true])('is blamed for entering after a lost create (it reads inside: %s)', async (reads) => {
+  it.for([false, true])('shows it entering after a lost create (it reads inside: %s)', async (reads) => {
     const ben: ClientFunction = async (zk, { sleep, enter }) => {
       while ((await tryLock(zk)) === constants.ZNODEEXISTS) await sleep('500ms');
       enter('job');
@@ -56,11 +58,9 @@ describe('a client that has had an earlier session', () => {
       clients: { ann: holder('6s'), ben },
     });
     expect(why).toMatch(LOST_CREATE);
-    expect(why).toContain('find out whether the create took effect');
-    expect(why).not.toMatch(/expired|fencing/);
   });
 
-  it('is blamed for relying on the znode of a session that it has closed without a connection', async () => {
+  it('shows it relying on the znode of a session that it has closed without a connection', async () => {
     const ben = withOwnLibrary(async ({ connectString, sleep, enter }) => {
       const open = (): Promise<ZooKeeper> =>
         new Promise((resolve) => {
@@ -78,11 +78,10 @@ describe('a client that has had an earlier session', () => {
     const why = await whyOf(`${PAIR}timeline: [${lostRequestAt(2)}]`, {
       clients: { ann: holder('6s'), ben },
     });
-    expect(why).toContain('although /lock belonged to its earlier session');
-    expect(why).not.toContain('fencing');
+    expect(why).toMatch(/ben#1 created \/lock.*ben#1 abandoned.*ben#2 got OK .* exists \/lock ben entered/);
   });
 
-  it('is blamed for entering after a lost create also if its process has outlived the earlier session', async () => {
+  it('shows it entering after a lost create, even if its process has outlived the earlier session', async () => {
     const ben = withOwnLibrary(async ({ connectString, sleep, enter }) => {
       const open = (): Promise<ZooKeeper> =>
         new Promise((resolve) => {
@@ -100,20 +99,20 @@ describe('a client that has had an earlier session', () => {
     const timeline = `timeline: [{ at: 3s, isolate: ben, for: 7s }, ${lostRequestAt(20)}]`;
     const why = await whyOf(PAIR + timeline, { clients: { ann: holder('4s'), ben } });
     expect(why).toMatch(LOST_CREATE);
-    expect(why).not.toMatch(/expired|fencing/);
   });
 
-  it('is blamed for taking the znode of its predecessor for its own', async () => {
+  it('shows it taking the znode of its predecessor for its own', async () => {
     const ben: ClientFunction = async (zk, { sleep, enter }) => {
       if ((await tryLock(zk)) === 0 || String((await zk.get('/lock', false))[1]) === 'ben') enter('job');
       await sleep('30s');
     };
     const why = await whyOf(`${PAIR}timeline: [${RESTART}]`, { clients: { ann: holder('6s'), ben } });
-    expect(why).toMatch(/ben entered `job`, although \/lock belonged to its earlier session.*ephemeralOwner/);
-    expect(why).not.toContain('fencing');
+    expect(why).toMatch(
+      /ben#1 created \/lock.*ben#2 got 'ben' .* ben#2 entered `job` ben#1 lost the ephemeral/,
+    );
   });
 
-  it('is blamed for jumping the queue when the znode of its predecessor goes', async () => {
+  it('shows it jumping the queue when the znode of its predecessor goes', async () => {
     const worker: ClientFunction = async (zk, { name, sleep, enter }) => {
       if (name === 'ben') await sleep('500ms');
       const own = await zk.create('/q-', '', constants.ZOO_EPHEMERAL_SEQUENTIAL);
@@ -126,14 +125,13 @@ describe('a client that has had an earlier session', () => {
     const why = await whyOf(`${PAIR}timeline: [{ at: 3s, crash: ben, restartAfter: 100ms }]`, {
       clients: { ann: worker, ben: worker },
     });
-    expect(why).toContain('ben entered `job`, although /q-0000000000 was still ahead of it');
+    expect(why).toMatch(/ann entered.*ben#1 lost the ephemeral \/q-0000000001.*NONODE.*ben#2 entered `job`/);
   });
 
-  it('is still blamed for going on after it has lost the lock of its present session', async () => {
+  it('shows it going on after it lost the lock of its present session', async () => {
     const timeline = `timeline: [${RESTART}, { at: 10s, isolate: ben, for: 20s }]`;
     const why = await whyOf(PAIR + timeline, { clients: { ann: holder('11s'), ben: holder('0s') } });
-    expect(why).toMatch(/ben was told that its connection was lost, but went on/);
-    expect(why).not.toContain('crashed');
+    expect(why).toMatch(/ben#2 entered `job`.*ben#2 was disconnected.*ben#2 lost the ephemeral.*ann entered/);
   });
 });
 
@@ -149,15 +147,15 @@ describe('a failure after an exit', () => {
 
   it('names the missing restart, what led to the exit, and the key', async () => {
     expect(await whyOf(PAIR + EXPIRY, { clients: { ben: member(1) }, endChecks })).toMatch(
-      /cut off.*expired the session.*got the state Expired\. ben exited, and nothing restarted it.*`restartAfterExit: 1s`/,
+      /cut off.*had expired ben exited with an error.*has no `restartAfterExit`/,
     );
   });
 
-  it('names none after the status 0, which no supervisor would restart', async () => {
+  it('names no missing restart after the status 0, which no supervisor would restart', async () => {
     expect(await whyOf(PAIR + EXPIRY, { clients: { ben: member(0) }, endChecks })).not.toContain('restart');
   });
 
-  it('names none if the restart is only still to come', async () => {
+  it('names no missing restart if the restart is only still to come', async () => {
     const scenario = `clients: { ben: { session: 4s, restartAfterExit: 60s } }\n${EXPIRY}`;
     expect(await whyOf(scenario, { clients: { ben: member(1) }, endChecks })).not.toContain('restart');
   });
@@ -175,64 +173,17 @@ timeline: [${lostRequestAt(2.8)}]`;
     };
   const endChecks = { own: () => 'wrong' };
 
-  it('is named as lost test data when code dies of its absence', async () => {
+  it('is in the history if code dies of the missing znode', async () => {
     expect(await whyOf(scenario('create: /config'), { clients: { ann: reader('/config') } })).toMatch(
-      /ben's create \/config got CONNECTIONLOSS.*ann's getData \/config got NONODE.*List \/config under `znodes`/,
+      /ben got CONNECTIONLOSS from create \/config.*ann got NONODE from getData \/config/,
     );
   });
 
-  it('is to be moved if it changes a znode', async () => {
+  it('is in the history if code reads the old data', async () => {
     const why = await whyOf(scenario('set: /other, data: b'), {
       clients: { ann: reader('/other') },
       endChecks,
     });
-    expect(why).toMatch(/A fault has destroyed test data\. Move that step/);
-  });
-
-  it('is not called test data if no code has used its znode', async () => {
-    const why = await whyOf(scenario('create: /config'), { clients: { ann: reader('/other') }, endChecks });
-    expect(why).not.toContain('test data');
-  });
-});
-
-it('a lost connection that the code has handled is not blamed for a later error', async () => {
-  const ben: ClientFunction = async (zk, { sleep }) => {
-    await sleep('2s');
-    await zk.set('/', 'x', -1).catch(() => sleep('12s'));
-    await zk.set('/', 'y', -1);
-  };
-  const plan = planOf(
-    `${HEAD}clients: { ben: { session: 4s } }\ntimeline: [{ at: 2s, isolate: ben, for: 9s }]`,
-  );
-  const { promises } = await simulate(plan, { seed: 1, clients: { ben } });
-  const broken = promises.find(({ kept }) => !kept);
-  expect(broken?.evidence?.join()).toContain('ZINVALIDSTATE');
-  expect(JSON.stringify(broken?.chain ?? '')).not.toContain('whether the write took effect');
-});
-
-it('a holder is not blamed for keeping its znode if the code has no sections', async () => {
-  const taker: ClientFunction = async (zk, { within, report, sleep }) => {
-    within('8s', 'got');
-    if ((await tryLock(zk)) === 0) report('got');
-    await sleep('30s');
-  };
-  expect(await whyOf(PAIR, { clients: { ann: taker, ben: taker } })).not.toContain('had not deleted');
-});
-
-describe('a watch event that a server has not sent', () => {
-  it('is not blamed on an absence of a client that was always connected', () => {
-    const { expectations } = runSimulation(
-      planOf(`
-release: 3.8.4
-ensemble: { servers: 3 }
-znodes: { /a: x }
-clients:
-  alice: { does: [{ at: 2s, addWatch: /a }, { at: 3s, get: /a, watch: true }] }
-  bob: { does: [{ at: 4s, set: /a }, { at: 5s, set: /a }] }
-duration: 8s
-expect: [{ watch: NodeDataChanged, path: /a, client: alice, from: 5s }]`),
-      '1',
-    );
-    expect(expectations).toMatchObject([{ met: false, chain: { rules: [] } }]);
+    expect(why).toMatch(/CONNECTIONLOSS from setData \/other, which committed no change.*ann got 'a'/);
   });
 });

@@ -186,7 +186,11 @@ function timerWait(
   { since, until }: { readonly since: Micros; readonly until: Micros },
   context: CheckerContext,
 ): Wait {
-  const timer = { for: `a timer that ends at ${clockTime(until)}`, since };
+  // A pause or a stretch can hold a client up past the end of its timer.
+  const timer = {
+    for: `a timer that ${until < context.now ? 'was due' : 'ends'} at ${clockTime(until)}`,
+    since,
+  };
   const watch = client.currentWatch;
   if (watch === undefined || watch.at <= since) return timer;
   const wait = watchWait(watch, context);
