@@ -7,6 +7,7 @@ import { BROKEN } from '../text/run/outcome-text.ts';
 import type { Write } from '../text/run/reporter.ts';
 import { findingsOfRecord, type RunRecord } from '../text/run/run-record.ts';
 import { withShortTokens } from '../../scenarios/explain/replay/token.ts';
+import { knownDefectsOf } from '../../scenarios/history/plan-defects.ts';
 import type { Terminal } from './deps.ts';
 
 interface EarlyVerdict {
@@ -16,20 +17,28 @@ interface EarlyVerdict {
 }
 
 /**
+ * Whether no later step can change the headline. An untested part may yet fail the run, and the search for known
+ * defects regroups the promises if several have failed.
+ */
+function isHeadlineFinal({ plan, real, result }: RunRecord): boolean {
+  const mayRegroup =
+    result.promises.filter(({ kept }) => !kept).length > 1 && knownDefectsOf(plan).length > 0;
+  return real === undefined && result.outcome !== 'notTested' && !mayRegroup;
+}
+
+/**
  * `style` is given if standard output gets the report of a single run. Its headline is then printed early, and the rest
- * follows after the trials. JSON and summaries can't be split like that, so a failure gets a line on standard error.
+ * follows after the trials. JSON, summaries and a headline that may still change get a line on standard error instead.
  */
 export function earlyVerdict({ stderr }: Terminal, write: Write, style: TextStyle | undefined): EarlyVerdict {
   let printed = '';
   let announced: string | undefined;
   return {
     announce(record) {
-      const { scenario, seed, verdict, outcome } = record.result;
+      const { scenario, seed, verdict } = record.result;
       if (announced === scenario) return;
       announced = scenario;
-      // Whether an untested part fails the run, and so heads the report, is decided later.
-      const [first] =
-        style && record.real === undefined && outcome !== 'notTested' ? findingsOfRecord(record) : [];
+      const [first] = style && isHeadlineFinal(record) ? findingsOfRecord(record) : [];
       if (style && first && first.kind !== 'held') printed = joinLines(headLines(first, usable(style)));
       // Even an empty text clears the progress line.
       write(printed);

@@ -3,7 +3,7 @@ import { removableDefectsOf } from '../../scenarios/history/plan-defects.ts';
 import { budgetFor } from '../../scenarios/series/experiment.ts';
 import { isPromise } from '../../sim/judge/checkers/promise-names.ts';
 import { toMs, type Micros, micros } from '../../sim/kernel/time.ts';
-import type { RunPlan } from '../../sim/model/plan/plan.ts';
+import { isHandWritten, type RunPlan } from '../../sim/model/plan/plan.ts';
 import { ZnodeHistory } from '../../sim/explain/code/znode-history.ts';
 import { historyOfPath } from '../../sim/explain/code/history-steps.ts';
 import { runSeries, type SeriesEnd } from '../../scenarios/series/run-series.ts';
@@ -156,8 +156,10 @@ function campaignSeedNotes(
 ): string {
   if (swarm === true) return runSeedNote(seed, { release }) ?? '';
   const run = campaignRunIn(seed);
-  const written = sources.filter(({ recorded }) => recorded === undefined);
-  return run === undefined ? '' : written.map(({ scenario }) => scenarioSeedNote(scenario, run)).join('');
+  if (run === undefined) return '';
+  // A file that Zabsim has generated holds the whole run, so it needs no campaign.
+  const written = sources.filter((one) => one.recorded === undefined && isHandWritten(one.planOf(seed).plan));
+  return written.map(({ scenario }) => scenarioSeedNote(scenario, run)).join('');
 }
 
 /** Opens the workers of `--jobs`, unless a trace or `--path` needs each run's events, which workers do not return. */

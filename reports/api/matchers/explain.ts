@@ -15,6 +15,7 @@ import {
 } from '../../../sim/model/trace/result.ts';
 import { printableLines } from '../../text/layout/display-width.ts';
 import { gapCautions, untestedFindings } from '../../text/findings/cautions.ts';
+import { withReleaseOption } from '../../text/findings/defect-advice.ts';
 import { expectationFindings } from '../../text/findings/expectation-findings.ts';
 import type { Finding } from '../../text/findings/finding.ts';
 import { findingsLines, PASS_LINES, SCREEN_LINES } from '../../text/findings/findings-text.ts';
@@ -144,9 +145,10 @@ const linesOf = (findings: readonly Finding[], verbose = false, room = SCREEN_LI
     line.replace(STACK_FRAME, '↳ at '),
   );
 
-/** A test has no `--verbose`, but a replay of its failure file has. */
-const withHint = ({ history, ...finding }: Finding): Finding => ({
+/** A test has no flags. It has the option `release`, and a replay of its failure file has `--verbose`. */
+const withHint = ({ history, trials, ...finding }: Finding): Finding => ({
   ...finding,
+  trials: trials?.map((trial) => ({ ...trial, text: withReleaseOption(trial.text) })),
   history: history && { ...history, verboseHint: '`replay --verbose`' },
 });
 

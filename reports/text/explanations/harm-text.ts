@@ -5,16 +5,19 @@ import { printable } from '../layout/display-width.ts';
 export const harmWords = (harm: Meaning['harm']): string =>
   harm === 'unknown' ? 'harm unknown' : HARMS[harm];
 
-/** `Data lost.` */
-export const harmSentence = (harm: Meaning['harm']): string =>
-  `${harmWords(harm).replace(/^./, (first) => first.toUpperCase())}.`;
+/**
+ * The sentences of a harm, after `Data lost.` if that's its kind. The other kinds only rank failures: a session that
+ * expired too early counts as `serviceDown`, although the service is up.
+ */
+export const meaningText = (harm: Meaning['harm'], meaning: string): string =>
+  harm === 'dataLost' ? `Data lost. ${meaning}` : meaning;
 
 /**
  * `Data lost. The servers went on without 40 writes …`. There is no text if the harm was not judged, as in older files.
  */
 export function meaningTexts({ harm, meaning, message }: Partial<Meaning>): string[] {
   if (message !== undefined) return [printable(message)];
-  return harm === undefined || meaning === undefined ? [] : [`${harmSentence(harm)} ${meaning}`];
+  return harm === undefined || meaning === undefined ? [] : [meaningText(harm, meaning)];
 }
 
 /** The user's own message, or else the harm, for a table or the middle of a sentence. */

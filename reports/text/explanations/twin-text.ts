@@ -30,8 +30,9 @@ export function twinTable({ defects, twin }: BrokenBy): TwinTable | undefined {
   if (twin?.steps === undefined) return undefined;
   const { own, twin: other, firstDifferenceMs } = twin.steps;
   const start = timeOf(firstDifferenceMs);
-  const cell = (link: ChainLink | undefined): TwinCell => {
-    if (link === undefined) return { text: '–' };
+  const cell = (links: readonly ChainLink[], row: number): TwinCell => {
+    const link = links[row];
+    if (link === undefined) return { text: row === 0 ? 'no such step' : '–' };
     const time = timeOf(link.atMs);
     const text = truncate(link.text.replace(/\.$/, ''), MAX_CELL) + (time === start ? '' : ` (at ${time})`);
     return { text, isViolation: link.isViolation };
@@ -39,8 +40,8 @@ export function twinTable({ defects, twin }: BrokenBy): TwinTable | undefined {
   return {
     titles: [`this run, which differs from ${start} on`, `without ${listed(defects)}`],
     rows: Array.from({ length: Math.max(own.length, other.length) }, (_, row) => [
-      cell(own[row]),
-      cell(other[row]),
+      cell(own, row),
+      cell(other, row),
     ]),
   };
 }

@@ -146,7 +146,8 @@ export function failureFinding(failure: Failure, report: ShownCampaign): Finding
   const { promise: name, brokenBy, evidence, details, suspects = [], unexplained } = failure;
   const broken = { name, unexplained, ...(brokenBy && { brokenBy }), ...meaningOf(failure) };
   const isOfExpectation = expectationIn(failure) !== undefined;
-  const blame: Reasons = isOfExpectation ? {} : blameOf(broken, report.release);
+  const seed = 'runs' in failure ? failure.seed : undefined;
+  const blame: Reasons = isOfExpectation ? {} : blameOf(broken, { release: report.release, seed });
   const { why = [], lines = [] } = report.addon?.evidenceOf(failure) ?? {};
   return {
     kind: 'failed',

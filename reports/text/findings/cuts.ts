@@ -30,17 +30,14 @@ const steps =
     links: links.filter(({ rank = -1, isViolation }) => isViolation ?? rank < limit),
   });
 
-/** A failure loses its side notes, its shorter spans and the lesser steps of a story, but never a fault or a trial. */
+/** A failure loses side notes, shorter spans and a story's lesser steps, but never a fault, defect or trial. */
 const OF_FAILURE: readonly Cut[] = [
   first('also', 1),
   (finding) => (finding.links?.length ? { ...finding, evidence: [] } : finding),
   spans(3),
   first('also', 0),
   spans(1),
-  ...[10, 9, 8, 7, 6, 5].map(steps),
-  // After the first defect, `why` only names those that other promises need.
-  (finding) => (finding.twin ? first('why', 1)(finding) : finding),
-  ...[4, 3, 2, 1].map(steps),
+  ...[10, 9, 8, 7, 6, 5, 4, 3, 2, 1].map(steps),
 ];
 
 /** How many facts a pass shows at most. */

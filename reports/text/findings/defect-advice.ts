@@ -1,6 +1,8 @@
 /** What is to blame for a broken promise, and what runs on other releases showed. `zabsim history` has workarounds. */
+import { versionsWith } from '../../../protocol/release/release.ts';
 import { compareVersions } from '../../../protocol/release/versions.ts';
 import { fixedText } from '../../../scenarios/history/defect-releases.ts';
+import { SEEDS, variantOf } from '../../../scenarios/series/experiment.ts';
 import { isPromise } from '../../../sim/judge/checkers/promise-names.ts';
 import { groupBy } from '../../../sim/kernel/groups.ts';
 import { counted, listed } from '../../../sim/kernel/numbers.ts';
@@ -25,8 +27,14 @@ type Broken = Pick<
   | 'goesOnToBreak'
 >;
 
+/** The run that has broken a promise. A campaign may not know the seed of a saved failure. */
+interface FailedRun {
+  readonly release?: string | undefined;
+  readonly seed?: string | undefined;
+}
+
 /** Says what is to blame for a broken promise, as far as that is known, and what to do about it. */
-export function blameOf(promise: Broken, release: string | undefined, namedStep?: string): Reasons {
+export function blameOf(promise: Broken, { release, seed }: FailedRun, namedStep?: string): Reasons {
   const { name, brokenBy, libraryDefect, voidedBy, givenUpBy, stepRule, unexplained } = promise;
   if (voidedBy !== undefined)
     return {
@@ -54,7 +62,7 @@ export function blameOf(promise: Broken, release: string | undefined, namedStep?
     return {
       why,
       twin: twinTable(brokenBy),
-      trials: releaseTrials([promise]),
+      trials: releaseTrials([promise], seed),
       commands: historyCommands(brokenBy.defects),
       defects: brokenBy.defects,
     };
@@ -108,8 +116,8 @@ const historyCommands = (defects: readonly string[]): string[] =>
   defects.map((issue) => `npx zabsim history ${issue}`);
 
 /** What runs on other releases have shown about the promises of one finding: an upgrade, and the first one's twin. */
-export function releaseTrials(promises: readonly Broken[]): NonNullable<Reasons['trials']> {
-  const causes = promises.flatMap(({ name, brokenBy }) => (brokenBy ? [{ name, ...brokenBy }] : []));
+export function releaseTrials(promises: readonly Broken[], seed?: string): NonNullable<Reasons['trials']> {
+  const causes = promises.flatMap(({ name, brokenBy }) => (brokenBy ? [{ name, seed, ...brokenBy }] : []));
   // Only the newest of the upgrades that helped is shown. It also keeps the other promises whose defects it lacks.
   const [newest] = causes
     .filter((cause) => helpOf(cause) !== undefined)
@@ -120,13 +128,17 @@ export function releaseTrials(promises: readonly Broken[]): NonNullable<Reasons[
   return results.map((text) => ({ text, items: [] }));
 }
 
-/** `name` is that of the promise. */
-type Cause = BrokenBy & { readonly name: string };
+/** `name` is that of the promise, and `seed` that of the failed run. */
+type Cause = BrokenBy & { readonly name: string; readonly seed: string | undefined };
 
 const helpOf = ({ upgrades = [] }: Cause): Extract<TriedUpgrade, { outcome: 'kept' }> | undefined =>
   upgrades.find((upgrade) => upgrade.outcome === 'kept');
 
 const withFlag = (release: string): string => `With ${otherCommand(['--release', release])}`;
+
+/** Turns the flag of `withFlag` into the option of `simulate`, because a test has no command line. */
+export const withReleaseOption = (text: string): string =>
+  text.replace(/^With --release "?(\S+?)"?, /, "With `release: '$1'`, ");
 
 function twinTexts({ name, defects, twin }: Cause): string[] {
   if (twin === undefined) return [];
@@ -140,19 +152,35 @@ function upgradeTexts(cause: Cause): string[] {
   if (help === undefined) return failureTexts(cause);
   const { release, flag, seeds } = help;
   const change = flag === undefined ? `With ${release} in place of each affected release` : withFlag(flag);
-  const who = seeds === 1 ? 'this seed keeps' : `this seed and ${counted(seeds - 1, 'other')} keep`;
+  const who = seeds === 1 ? 'this seed keeps' : `this seed and ${otherSeedsText(seeds, cause.seed)} keep`;
   return [[`${change}, ${who} ${cause.name}.`, ...failureTexts(cause)].join(' ')];
 }
 
-/** What was seen on the releases that have not helped. Releases with the same result share a sentence. */
-function failureTexts({ name, upgrades = [] }: Cause): string[] {
+/** Names the other seeds that kept a promise. If some didn't test it, the result has only their number. */
+const otherSeedsText = (seeds: number, seed: string | undefined): string =>
+  seed === undefined || seeds < SEEDS.some
+    ? counted(seeds - 1, 'other')
+    : `seeds ${variantOf(seed, 1)} to ${variantOf(seed, seeds - 1)}`;
+
+/** The results of releases that didn't help. Each names the defects they lack, so it can't read as a regression. */
+function failureTexts({ name, seed, defects, upgrades = [] }: Cause): string[] {
   const seen = upgrades.flatMap((upgrade) => {
     if (upgrade.outcome === 'kept') return [];
     const { release } = upgrade;
-    if (upgrade.outcome === 'undecided') return { release, what: `the run couldn't test ${name}` };
-    return { release, what: `seed ${upgrade.seed} breaks ${upgrade.promise}` };
+    const lacks = listed(defects.filter((issue) => !versionsWith(issue).includes(release)));
+    return { release, what: `(without ${lacks}), ${failureText(upgrade, name, seed)}` };
   });
   return [...groupBy(seen, ({ what }) => what)].map(
-    ([what, group]) => `On ${listed(group.map(({ release }) => release))}, ${what}.`,
+    ([what, group]) => `On ${listed(group.map(({ release }) => release))} ${what}.`,
   );
+}
+
+/** The failed run's seed is tried first, so it has kept the promise if the failure is another seed's. */
+function failureText(upgrade: TriedUpgrade, name: string, seed: string | undefined): string {
+  if (upgrade.outcome !== 'broken') return `the run couldn't test ${name}`;
+  const breaks = `breaks ${upgrade.promise}`;
+  if (seed === undefined) return `seed ${upgrade.seed} ${breaks}`;
+  return upgrade.seed === seed
+    ? `this seed ${breaks}`
+    : `this seed keeps ${name}, but seed ${upgrade.seed} ${breaks}`;
 }

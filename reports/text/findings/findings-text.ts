@@ -1,5 +1,5 @@
 /** Lays findings out: what happened, why, and what to do next, and then as much evidence as there is room for. */
-import { counted, sum } from '../../../sim/kernel/numbers.ts';
+import { counted, listed, sum } from '../../../sim/kernel/numbers.ts';
 import type { ChainLink } from '../../../sim/model/trace/chain.ts';
 import type { TextStyle } from '../layout/colours.ts';
 import { displayWidth, hanging, pad, padStart, printable, shortened, wrap } from '../layout/display-width.ts';
@@ -87,7 +87,7 @@ function restLines(findings: readonly Finding[], layOut: (later: readonly Findin
   return [...layOut(later), ...(hidden > 0 ? [`--verbose shows ${counted(hidden, 'more finding')}.`] : [])];
 }
 
-/** The least that is shown of a finding: its headline, and for a different run, which one that is. */
+/** The least that is shown of a finding: its headline, its defects, and for a different run, which one that is. */
 function headOf({
   kind,
   subject,
@@ -98,10 +98,22 @@ function headOf({
   repeat,
   isOfOtherRun,
   commands = [],
+  defects = [],
 }: Finding): Finding {
   const needsCommand = (runs !== undefined || isOfOtherRun === true) && repeat === undefined;
+  const blame = `broken by ${listed([...new Set(defects)])}`;
+  const notes = defects.length === 0 ? note : [note ?? place, blame].filter(Boolean).join(', ');
   // The last command shows the run.
-  return { kind, subject, what, place, note, runs, repeat, commands: needsCommand ? commands.slice(-1) : [] };
+  return {
+    kind,
+    subject,
+    what,
+    place,
+    note: notes,
+    runs,
+    repeat,
+    commands: needsCommand ? commands.slice(-1) : [],
+  };
 }
 
 /** The findings after the first. One that doesn't fit keeps its head and the shortest form of its cause. */
@@ -110,7 +122,11 @@ function laterLines(findings: readonly Finding[], style: TextStyle, room: number
     const head = headOf(finding);
     const hasWhy = finding.wait === undefined && (head.commands?.length === 0 || finding.links?.length);
     const why = hasWhy ? finding.why?.slice(0, 1) : [];
-    return findingLines({ ...head, why, links: briefLinks(finding) }, style, 0);
+    return findingLines(
+      { ...head, ...(why?.length && { note: finding.note }), why, links: briefLinks(finding) },
+      style,
+      0,
+    );
   };
   let spare = room - sum(findings, (finding) => briefly(finding).length + 1);
   const stories = findings.filter((one) => hasStory(one) && one.runs !== undefined).slice(0, LATER_STORIES);
@@ -208,7 +224,10 @@ export function headLines(finding: Finding, style: TextStyle): string[] {
   if (gap >= MARGIN.length && gap !== Infinity)
     return lines.with(-1, `${lines.at(-1)}${' '.repeat(gap)}${palette.faint(note)}`);
   if (finding.note === undefined) return [...lines, ...row('Where', [note], style)];
-  return [...lines, MARGIN + palette.faint(`(${note})`)];
+  return [
+    ...lines,
+    ...wrap(`(${note})`, columns - MARGIN.length).map((line) => MARGIN + palette.faint(line)),
+  ];
 }
 
 const row = (label: string, lines: readonly string[], { palette }: TextStyle): string[] =>

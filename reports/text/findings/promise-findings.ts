@@ -21,7 +21,7 @@ import {
   type RunResult,
 } from '../../../sim/model/trace/result.ts';
 import { isSameFailure, isStory } from '../../../sim/model/trace/chain.ts';
-import { harmSentence } from '../explanations/harm-text.ts';
+import { meaningText } from '../explanations/harm-text.ts';
 import { causeText } from '../history/broken-by-text.ts';
 import { briefLogLines, briefThreadLines, placeInJava } from '../explanations/java-clients-text.ts';
 import { javaLines } from '../explanations/java-evidence-text.ts';
@@ -45,7 +45,7 @@ export function promiseFindings(run: Run): Finding[] {
   const kinds = groupBy(missed, (promise) =>
     [stateOfPromise(promise), promise.isExpected, isPromise(promise.name), promise.libraryDefect?.id].join(),
   );
-  // The verdict is printed before the search for defects splits a group, so the group's head has to stay first.
+  // A group's head stays first when its defects split it, so the report begins alike with and without the search.
   return [...kinds.values()].flatMap((kind) => {
     const head = headOf(kind);
     const byDefect = groupBy(kind, (promise) => missed.findIndex((other) => sharesDefect(promise, other)));
@@ -86,7 +86,7 @@ export function promiseFinding(
   const split = isPromise(name) ? splitBrainText(run.result) : undefined;
   const refused = promise.givenUpBy === 'refused handshakes' ? { why: refusalTexts(run.result) } : undefined;
   const { why = [], ...steps } =
-    refused ?? blameOf(promise, run.result.release, run.result.splitBrains?.map(stepText)[0]);
+    refused ?? blameOf(promise, run.result, run.result.splitBrains?.map(stepText)[0]);
   const chained = promise.chain ? chainReasons(promise.chain) : {};
   const clues = [...(chained.why ?? []), ...(hasLinks(promise) ? [] : checkerCluesOf(promise))];
   const further = others.flatMap(({ name: other, brokenBy }) =>
@@ -99,7 +99,7 @@ export function promiseFinding(
     ...base,
     ...(refused && { covers: [...base.covers, 'refused handshakes'] }),
     kind: failsItsRun(promise) ? 'failed' : (split ?? promise.harm ?? 'none') === 'none' ? 'caution' : 'harm',
-    what: split?.sentence ?? whatBroke(promise),
+    what: split?.sentence ?? withoutOthersHarm(promise, others, run) ?? whatBroke(promise),
     // The known defect of a library matters less than any other failure.
     harm: promise.libraryDefect ? undefined : (promise.harm ?? 'unknown'),
     place: isPromise(name) ? undefined : placeOf(promise, run),
@@ -110,12 +110,26 @@ export function promiseFinding(
     ...(voidedBy !== undefined && { next: [] }),
     ...(further.length > 0 &&
       !promise.givenUpBy && {
-        trials: releaseTrials([promise, ...others]),
+        trials: releaseTrials([promise, ...others], run.result.seed),
         defects: [promise, ...others].flatMap(({ brokenBy }) => brokenBy?.defects ?? []),
       }),
     history: withWaitsInHistory(promise).story,
     evidence: evidenceOf(promise, others, run),
   };
+}
+
+/** The headline of a violation between servers, if the harm that followed belongs to a finding with other defects. */
+function withoutOthersHarm(
+  promise: PromiseResult,
+  others: readonly PromiseResult[],
+  { result }: Run,
+): string | undefined {
+  const harmsClients = ({ name, rule }: PromiseResult): boolean =>
+    rule !== undefined && isPromise(name) && consequenceOf(name, rule)?.harm !== undefined;
+  const isOfOthers = result.promises.some(harmsClients) && ![promise, ...others].some(harmsClients);
+  return isOfOthers && promise.brokenBy?.defects.length
+    ? consequenceOf(promise.name, promise.rule ?? '')?.text
+    : undefined;
 }
 
 /** Lists the faults as evidence, since no rerun has confirmed them as causes. Empty if the story names them all. */
@@ -137,6 +151,8 @@ export function checkerCluesOf(promise: PromiseResult): readonly string[] {
     kind === 'clue' ? brief : [],
   );
   if (promise.story === undefined) return clues;
+  // An end check's verdict is only the user's message and the time of the check, which is no cause.
+  if (promise.rule === 'end-check-failed') return asSentences(clues);
   // The headline or the evidence has the user's own message.
   const verdict = factsOf(withWaitsInHistory(promise)).filter((line) => !hasMessage(line, promise));
   return asSentences([...verdict, ...clues]);
@@ -187,7 +203,7 @@ export function whatBroke({ name, rule = '', harm, meaning, message, unknown }: 
   if (harm === undefined || meaning === undefined)
     return `${promiseWords(name)} ${unknown === undefined ? 'is broken' : 'could not be judged'}.`;
   if (!isPromise(name)) return consequenceOf(name, rule)?.text ?? meaning;
-  return harm === 'none' || harm === 'unknown' ? meaning : `${harmSentence(harm)} ${meaning}`;
+  return meaningText(harm, meaning);
 }
 
 /** The call that the check judged, or the line that threw. An end check has none. */

@@ -182,7 +182,8 @@ function withHarms(
 function datedText({ what, began }: Pick<HarmFinding, 'what' | 'began'>, failedAtMs = Infinity): string {
   if (began === undefined) return what;
   const [words, atMs] = began;
-  return `${what.replace(/\.$/, '')} (${words} ${duration(atMs)}${atMs > failedAtMs ? ', after the failure' : ''}).`;
+  const isLater = atMs > failedAtMs && duration(atMs) !== duration(failedAtMs);
+  return `${what.replace(/\.$/, '')} (${words} ${duration(atMs)}${isLater ? ', after the failure' : ''}).`;
 }
 
 const cautionsOf = ({ plan, result, ofOtherSeeds }: WholeRun): Finding[] => [

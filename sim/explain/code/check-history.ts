@@ -20,7 +20,7 @@ import { awaitedBy, missingRestart } from './awaited.ts';
 import { isOfFake, tellingCalls } from './fake-calls.ts';
 import { bestSteps, placeOf, repetitionsIn, sessionNumbersIn, SHOWN_STEPS, stepOf } from './history-steps.ts';
 import { judgedCalls } from './judged-calls.ts';
-import { byRelevance, type Focus, wordsIn } from './relevance.ts';
+import { byRelevance, bystandersIn, type Focus, wordsIn } from './relevance.ts';
 import type { HistoryFact } from './znode-history.ts';
 
 /** A result keeps at most this many steps for `--verbose`, because campaigns store it for each failure. */
@@ -56,19 +56,27 @@ export function historyOfCheck(history: RunHistory, { promise, contradiction }: 
   const isUnlinked = parties.some((party) => plan.clients[clientIndex(party)] === undefined);
   const clients = active.filter((one) => isUnlinked || parties.includes(one) || words.has(nameOf(one)));
   const groups = repetitionsIn(facts, nameOf);
-  const order = byRelevance(
-    groups.map(([first]) => first),
-    {
-      judged: groups.flatMap((same) =>
-        same.some((one) => judged.includes(one) || isOfFake(one)) ? same[0] : [],
-      ),
-      clients,
-      paths,
-      words: words.difference(new Set(active.map(nameOf))),
-    },
-  );
+  const firsts = groups.map(([first]) => first);
+  const focus = {
+    judged: groups.flatMap((same) =>
+      same.some((one) => judged.includes(one) || isOfFake(one)) ? same[0] : [],
+    ),
+    clients,
+    paths,
+    words: words.difference(new Set(active.map(nameOf))),
+  };
+  const bystanders = bystandersIn(firsts, focus);
+  const isOfBystander = (position: number): boolean => bystanders.has(firsts[position]?.party ?? ENVIRONMENT);
+  const ranked = byRelevance(firsts, focus);
+  const order = ranked.filter((position) => !isOfBystander(position));
 
-  const ranks = new Map(order.map((position, rank) => [position, rank]));
+  // Only a verbose history shows the steps of bystanders, even if a short one has room left.
+  const ranks = new Map([
+    ...order.map((position, rank) => [position, rank] as const),
+    ...ranked
+      .filter(isOfBystander)
+      .map((position, rank) => [position, Math.max(order.length, SHOWN_STEPS) + rank] as const),
+  ]);
   const context = { nameOf, faults: run.faults, until, sessionNumbers: sessionNumbersIn(past) };
   const steps = groups.map((same, position) => ({
     ...stepOf(same, context),

@@ -10,7 +10,7 @@ import { errorOfAnswer, hasReply } from '../../model/trace/answers.ts';
 import { isClient, type Party, processOf } from '../../model/trace/party.ts';
 import type { TraceEvent } from '../../model/trace/trace-events.ts';
 import { isOfMkdirp } from '../../model/trace/call-words.ts';
-import { concerns, isSlow, placeOf } from './history-steps.ts';
+import { concerns, isSlow, placeOf, SHOWN_STEPS } from './history-steps.ts';
 import type { HistoryFact } from './znode-history.ts';
 
 /** What a failed check is about. */
@@ -93,6 +93,26 @@ function startOf(
 const isNamed = (step: HistoryFact, { paths, words }: Focus): boolean =>
   paths.some((path) => concerns(step, path)) || wordsOf(step).some((word) => words.has(word));
 
+/**
+ * The busy clients that would fill a history although nothing ties them to the check. It doesn't name them, they report
+ * nothing, nothing goes wrong for them, and they share no top-level znode with another client.
+ */
+export function bystandersIn(steps: readonly HistoryFact[], focus: Focus): ReadonlySet<Party> {
+  const ofClients = steps.filter(({ party }) => isClient(party));
+  const shared = [...groupBy(ofClients, topFolderOf)].flatMap(([folder, same]) =>
+    folder !== undefined && same.some(({ party }) => party !== same[0].party) ? same : [],
+  );
+  const telling = ofClients.filter(
+    (step) =>
+      isNamed(step, focus) || isTrouble(step) || (step.kind === 'event' && placeOf(step) !== undefined),
+  );
+  const involved = new Set([...focus.clients, ...[...shared, ...telling].map(({ party }) => party)]);
+  const busy = [...groupBy(ofClients, ({ party }) => party)].filter(([, own]) => own.length > SHOWN_STEPS);
+  return involved.size === 0 ? involved : new Set(busy.map(([party]) => party)).difference(involved);
+}
+
+const topFolderOf = ({ paths }: HistoryFact): string | undefined => paths[0]?.split('/', 2)[1];
+
 /** The client whose step this is, or the clients that a fault hit. */
 function clientsOf(step: HistoryFact): readonly Party[] {
   const event = eventOf(step);
@@ -151,7 +171,7 @@ function wordsOf(step: HistoryFact): readonly string[] {
 /** Steps are of one kind if the same line of one client has done the same, whatever the values are. */
 function kindOf(step: HistoryFact): string {
   const { party, call, kind } = step;
-  const folder = step.paths[0]?.split('/', 2)[1];
+  const folder = topFolderOf(step);
   if (kind !== 'event') return [party, kind, call?.location, call?.body.op, errorOf(step), folder].join();
   const { event, location } = step;
   if (event.type === 'fault') return event.kind;

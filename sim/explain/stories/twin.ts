@@ -116,12 +116,28 @@ export function differingSteps(story: Chain, twins: Twins): TwinSteps | undefine
   const starts = [divergence.first, divergence.second].flatMap(([record]) => record?.at ?? []);
   return {
     firstDifferenceMs: toMs(micros(Math.min(...starts))),
-    own: fork.own.map((moment) => ({
+    own: (first !== marked && lacksStep(own, first, twin, fork.twin[0]) ? [] : fork.own).map((moment) => ({
       ...stepLink(own, { moment, ...followed }),
       ...(moment === violation && { isViolation: true }),
     })),
-    twin: fork.twin.map((moment) => stepLink(twin, { moment, ...followed })),
+    twin: (lacksStep(twin, fork.twin[0], own, first) ? [] : fork.twin).map((moment) =>
+      stepLink(twin, { moment, ...followed }),
+    ),
   };
+}
+
+/** A step that comes this much later than the other run's step isn't its counterpart, but just the next one. */
+const UNRELATED_AFTER = fromMs(500);
+
+/** Whether `run` never takes this `step` of the `other` run, and does nothing in its place until long afterwards. */
+function lacksStep(
+  run: Recording,
+  next: Moment | undefined,
+  other: Recording,
+  step: Moment | undefined,
+): boolean {
+  if (next === undefined || step === undefined) return false;
+  return next.at - step.at > UNRELATED_AFTER && sameSteps(run, step, other).length === 0;
 }
 
 /** Packets, connections and phases differ with any shift of the timing, so they aren't compared. */

@@ -214,6 +214,7 @@ export const OF_RULES: Readonly<Record<string, Consequence>> = {
     'An expired session was not closed, so its locks may never be released.',
   ),
   'expired-early': serviceDown('A session expired before its timeout, with its ephemeral znodes.'),
+  'sequence-broken': wrongAnswer('The counter that numbers sequential znodes did not rise by one.'),
   'missing-node-deleted': { text: 'The end of a session named a znode that was already gone.' },
   'foreign-node-deleted': {
     harm: 'dataLost',

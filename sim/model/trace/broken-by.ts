@@ -30,7 +30,7 @@ interface Twin {
   readonly steps?: TwinSteps;
 }
 
-/** Steps of one server or client in each run, near a point from which it acts differently. */
+/** Steps of one server or client in each run, near a point from which it acts differently. One list may be empty. */
 export interface TwinSteps {
   /** The time of the first event that differs between the runs. The steps may come later. */
   readonly firstDifferenceMs: number;

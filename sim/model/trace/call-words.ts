@@ -14,6 +14,7 @@ import type { EventOf } from './trace-events.ts';
 const MAX_LISTED = 3;
 /** Longer data is shown only by its size, so that a step fits on one line. */
 const MAX_DATA_BYTES = 64;
+const HEAD_BYTES = 20;
 
 /**
  * Describes a request: `create /lock`. The 2 of `create2` is left out, because it only means that the reply has a stat.
@@ -92,10 +93,15 @@ export const few = (texts: readonly string[]): string =>
   texts.slice(0, MAX_LISTED).join(', ') +
   (texts.length > MAX_LISTED ? ` and ${texts.length - MAX_LISTED} more` : '');
 
+/** Quotes data that is text. Long text keeps its start and more of its end, which is where a list or a log grows. */
 export function dataText(data: Data): string {
   if (data === null) return 'null';
-  const isText = data.length <= MAX_DATA_BYTES && data.every((byte) => byte >= 0x20 && byte < 0x7f);
-  return isText ? `'${String.fromCharCode(...data)}'` : counted(data.length, 'byte');
+  const isLong = data.length > MAX_DATA_BYTES;
+  const parts = isLong ? [data.subarray(0, HEAD_BYTES), data.subarray(HEAD_BYTES - MAX_DATA_BYTES)] : [data];
+  const size = counted(data.length, 'byte');
+  if (parts.some((part) => part.some((byte) => byte < 0x20 || byte >= 0x7f))) return size;
+  const text = `'${parts.map((part) => String.fromCharCode(...part)).join('…')}'`;
+  return isLong ? `${size} ${text}` : text;
 }
 
 const PERMISSIONS = Object.entries(Perms);

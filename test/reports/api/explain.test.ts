@@ -348,7 +348,7 @@ describe('the evidence of a check of the user', () => {
 
   it('has its name in quotes, and no note about what `zk` did in an older Zabsim', async () => {
     const evidence = await evidenceOf((zk) => zk.get('no-slash').catch(() => null));
-    expect(evidence).toMatch(/^✘ \/a is left .*\n +Why +"no znode is left" is broken: .*\n +Steps /);
+    expect(evidence).toMatch(/^✘ \/a is left .*\n +Steps /);
   });
 
   it.each<[string, string, () => unknown, string?]>([

@@ -106,7 +106,7 @@ describe('the drawn faults', async () => {
       if (result.verdict !== 'kept') throw new Error(explain(result, { folder: newFolder() }));
     });
     const { errorInstance } = await detailsOf(holds, { seed: 1, endOnFailure: true });
-    expect(String(errorInstance)).toMatch(/"once" is broken.*but never got the answer/s);
+    expect(String(errorInstance)).toMatch(/\(check "once"\).*but never got the answer/s);
   });
 
   it('hold a follower back, and the evidence names the read that its client got too early', async () => {

@@ -68,13 +68,13 @@ async function output(words: string, text = ''): Promise<string> {
 const nextOf = async (words: string, text?: string): Promise<string | undefined> =>
   nextIn(await output(words, text));
 
-const kept = (release: string, promise: string): string =>
-  `With --release ${release}, this seed and 4 others keep ${promise}.`;
+const kept = (release: string, promise: string, seed = '1'): string =>
+  `With --release ${release}, this seed and seeds ${seed}/1 to ${seed}/4 keep ${promise}.`;
 
 describe('the advice to upgrade', () => {
   it('says what was seen on the new release, and has no steps for an upgrade that the run does not make', async () => {
     const report = await output('run a.yaml --seed 813/39', THREE_CRASHES);
-    expect(nextIn(report)).toBe(kept('3.5.10', 'committed-logs-agree'));
+    expect(nextIn(report)).toBe(kept('3.5.10', 'committed-logs-agree', '813/39'));
     expect(oneLine(report)).toContain('ZOOKEEPER-3056 (only in 3.4.6–3.4.14)');
   });
 
@@ -82,7 +82,7 @@ describe('the advice to upgrade', () => {
     const words = 'run a.yaml --seed 1 --release';
     const text = scenarioOf('ZOOKEEPER-4269');
     expect(await nextOf(`${words} 3.4.3`, text)).toBe(
-      `${kept('3.4.14', 'crash-recovery')} On 3.4.4, seed 1 breaks crash-recovery.`,
+      `${kept('3.4.14', 'crash-recovery')} On 3.4.4 (without ZOOKEEPER-1427), this seed breaks crash-recovery.`,
     );
     expect(await output(`${words} 3.4.4`, text)).toContain('crash-recovery was broken');
     expect(await output(`${words} 3.4.14`, text)).not.toContain('crash-recovery was broken');
@@ -90,13 +90,13 @@ describe('the advice to upgrade', () => {
 
   it('passes over a release that breaks another promise instead', async () => {
     expect(await nextOf('run a.yaml --seed 1 --release 3.5.5', scenarioOf('ZOOKEEPER-3320'))).toBe(
-      `${kept('3.5.10', 'liveness')} On 3.5.6, seed 1 breaks servers-equal.`,
+      `${kept('3.5.10', 'liveness')} On 3.5.6 (without ZOOKEEPER-3320), this seed breaks servers-equal.`,
     );
   });
 
   it('is not given if the failure remains on the newest release', async () => {
     expect(await nextOf('run a.yaml --seed 1 --release ZOOKEEPER-335', scenarioOf('ZABSIM-17'))).toBe(
-      'On 3.9.7, seed 1 breaks one-leader-per-epoch.',
+      'On 3.9.7 (without ZOOKEEPER-335), this seed breaks one-leader-per-epoch.',
     );
   });
 
@@ -122,13 +122,13 @@ describe('the advice to upgrade', () => {
     const servers = ['zk1', 'zk2', 'zk3'].map((name) => `{ name: ${name}, release: 3.5.6 }`).join(', ');
     const text = scenarioOf('ZOOKEEPER-4269').replace('[zk1, zk2, zk3]', `[${servers}]`);
     expect(await nextOf('run a.yaml --seed 1', text)).toBe(
-      'With 3.5.10 in place of each affected release, this seed and 4 others keep crash-recovery.',
+      'With 3.5.10 in place of each affected release, this seed and seeds 1/1 to 1/4 keep crash-recovery.',
     );
   });
 
   it('has no flag if only the library of a client has the defect', async () => {
     expect(await nextOf('run a.yaml --seed 1', OLD_CLIENT)).toBe(
-      'With 3.5.5 in place of each affected release, this seed and 4 others keep requests-answered.',
+      'With 3.5.5 in place of each affected release, this seed and seeds 1/1 to 1/4 keep requests-answered.',
     );
   });
 
@@ -148,7 +148,7 @@ describe('the advice to upgrade', () => {
 
 describe('the advice of a campaign', () => {
   const FUZZ = `fuzz --seed ${TUNED.singleRun} --only 116 --release 3.4.13`;
-  const ADVICE = kept('3.9.3', 'crash-recovery');
+  const ADVICE = kept('3.9.3', 'crash-recovery', `${TUNED.singleRun}/116`);
 
   it('is the same in its report, in JUnit, in a replay and after a merge', async () => {
     const { stdout, files } = await zabsim(`${FUZZ} --junit a.xml`);

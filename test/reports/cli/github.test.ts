@@ -32,7 +32,7 @@ describe('zabsim run in a GitHub workflow', () => {
     const summary = files.get('summary.md');
     expect(summary).toContain(`before\n### zabsim run: ${Number(third) - 3} of ${third} runs passed\n\n`);
     expect(summary).toContain(`unlucky.yaml: ${third} seeds (1..${third}): 3 failed`);
-    expect(summary).toContain('**watches**: A wrong answer.');
+    expect(summary).toContain('**watches**: A client missed a watch event');
     expect(summary).toMatch(new RegExp(`Runs +3 of ${third} .* This is the seed ${first}[^]*${command}\\n`));
   });
 

@@ -104,7 +104,7 @@ describe('zabsim history ISSUE', () => {
       const run = await zabsim(`history ${word}`);
       expect(run.status).toBe(0);
       expect(run.stdout).toMatch(
-        /^ZOOKEEPER-1667: A created.*\nIn its scenario: A wrong answer\. [^]*The two runs diverge[^]*With the defect: ✘ watches is broken[^]*Without it: ✔/,
+        /^ZOOKEEPER-1667: A created.*\nIn its scenario: A client missed a watch event[^]*The two runs diverge[^]*With the defect: ✘ watches is broken[^]*Without it: ✔/,
       );
     },
   );

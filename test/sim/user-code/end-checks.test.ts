@@ -10,6 +10,7 @@ import {
   type RunResult,
   simulate,
 } from '../../../reports/api/index.ts';
+import { bestSteps, SHOWN_STEPS } from '../../../sim/explain/code/history-steps.ts';
 import { HEAD, planOf } from '../../support/scenarios/scenario-text.ts';
 import { simulateOnce } from '../../support/reports/simulate-once.ts';
 
@@ -60,7 +61,7 @@ it('a check that fails has evidence, and its failure file repeats the verdict wi
   const result = await checkedBy(() => 'a lock is left:\n"n-0"');
   const text = explain(result, { folder: mkdtempSync(join(tmpdir(), 'zabsim-')) });
   expect(text).toMatch(
-    /^✘ a lock is left.*"end" is broken: the run ended at .*alice +created \/locks\/n-0.*a lock is left/s,
+    /^✘ a lock is left[^\n]*\(check "end"\)\.\n +Steps .*alice +created \/locks\/n-0.*a lock is left/s,
   );
   const file = defined(/saved {2}(.*)/.exec(text)?.[1], 'a failure file');
   expect(simulate(file)).toMatchObject({ verdict: 'broken', fingerprint: result.fingerprint });
@@ -93,4 +94,34 @@ it('a check needs a name of its own, and `clients`', () => {
     '`a`',
   );
   expect(() => simulate(PLAN, { endChecks: { a: check } } as object)).toThrow('`clients: {}`');
+});
+
+it('the history quotes the start and the end of long text data', async () => {
+  const writer: ClientFunction = (zk) => zk.create('/list', `first,${'item,'.repeat(30)}last`, 0);
+  const { promises } = await simulateOnce(PLAN, { clients: { writer }, endChecks: { end: () => 'wrong' } });
+  expect(promises.at(-1)?.story?.steps[0]?.text).toMatch(
+    /^created \/list with 160 bytes 'first,.*….*,last'$/,
+  );
+});
+
+it('a busy client that shares no znode and reports nothing appears only in the verbose history', async () => {
+  const writer: ClientFunction = async (zk, { report }) => {
+    await zk.create('/job', '', 0);
+    for (let n = 0; n < 10; n++) await zk.set('/job', `v${n}`, -1);
+    report('done', true);
+  };
+  const metrics: ClientFunction = async (zk) => {
+    await zk.create('/metrics', '', 0);
+    for (let n = 0; n < 30; n++) await zk.set('/metrics', `${n}`, -1);
+  };
+  const { promises } = await simulateOnce(PLAN, {
+    clients: { writer, metrics },
+    endChecks: { end: () => 'wrong' },
+  });
+  const steps = promises.at(-1)?.story?.steps ?? [];
+  const clientsIn = (count: number) => new Set(bestSteps(steps, count).map(({ who }) => who));
+  expect([clientsIn(SHOWN_STEPS), clientsIn(Infinity)]).toEqual([
+    new Set(['writer']),
+    new Set(['writer', 'metrics']),
+  ]);
 });

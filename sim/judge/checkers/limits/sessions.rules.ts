@@ -18,7 +18,7 @@ export const expiredEarly = rule<
   OfSession & { server: Party; touched: Micros; ownClock: Micros | undefined }
 >('expired-early', ({ server, touched, ownClock, ...facts }, words) => [
   `${words.who(server)} expired ${withTimeout(facts, words)} ${words.when()}`,
-  `but the session's last sign of life, or the start of the leader's term, was ${words.when(touched)}${ownClock === undefined ? '' : ` by the leader's own clock, which showed ${clockTime(ownClock)} at the expiry`}`,
+  `but that timeout was last reset ${words.when(touched)}${ownClock === undefined ? '' : ` by the leader's own clock, which showed ${clockTime(ownClock)} at the expiry`}`,
 ]);
 
 export const expiredLate = rule<OfSession & { server: Party; silence: Micros }>(

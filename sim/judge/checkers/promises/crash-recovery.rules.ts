@@ -13,18 +13,18 @@ export type ProcessEnd =
   | { readonly kind: 'crash'; readonly at: Micros; readonly durableZxid: Zxid }
   | { readonly kind: 'exit'; readonly at: Micros; readonly reason: string };
 
-function dataText(end: ProcessEnd | undefined, { when }: Words): string {
-  if (end === undefined) return 'of a new installation';
+function endText(end: ProcessEnd | undefined, { when }: Words): string {
+  if (end === undefined) return 'it was installed';
   return end.kind === 'crash'
-    ? `that its crash ${when(end.at)} left, with a history up to ${formatZxid(end.durableZxid)}`
-    : `that it left when it exited ${when(end.at)} (${end.reason})`;
+    ? `it crashed ${when(end.at)} with txns up to ${formatZxid(end.durableZxid)} on disk`
+    : `it exited ${when(end.at)} (${end.reason})`;
 }
 
 export const refusedToStart = rule<{ server: Party; reason: string; end: ProcessEnd | undefined }>(
   'refused-to-start',
   ({ server, reason, end }, words) => [
     `${words.who(server)} refused to start ${words.when()}: ${reason}`,
-    `but it found the data ${dataText(end, words)}, and no fault has changed them since`,
+    `but no fault had changed its files since ${endText(end, words)}`,
   ],
   ({ reason, end }) => ({ reason: withoutValues(reason), after: end?.kind }),
 );

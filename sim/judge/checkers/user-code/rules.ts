@@ -155,7 +155,7 @@ export const ownCheckFailed = rule<{ readonly party: Party; readonly because: st
 
 export const endCheckFailed = rule<{ readonly because: string }>(
   'end-check-failed',
-  ({ because }, { when }) => [`the run ended ${when()}`, because],
+  ({ because }, { when }) => [`it was checked at the end of the run, ${when()}`, because],
   ({ because }) => ({ because: withoutValues(because) }),
 );
 

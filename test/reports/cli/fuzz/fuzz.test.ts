@@ -145,7 +145,7 @@ describe('zabsim fuzz with a failure', () => {
 
   it('writes an annotation for GitHub, and appends to the summary of the job', () => {
     expect(run.stderr).toMatch(
-      /^::error title=zabsim%3A legal-packets::✘ Service down\. .* ▶ .*ran into an error.*npx zabsim view/m,
+      /^::error title=zabsim%3A legal-packets::✘ A server .* ▶ .*ran into an error.*npx zabsim view/m,
     );
     const summary = run.files.get('summary.md');
     expect(summary).toMatch(/^before\n### zabsim fuzz: 1 failure\.\n/);

@@ -45,7 +45,7 @@ const CASES: readonly Case[] = [
     run: () => request('ZOOKEEPER-2845'),
     at: violationMs(request('ZOOKEEPER-2845', { release: 'ZOOKEEPER-2845' })) / 1000,
     hidden: 0.5,
-    heading: /^✘ A wrong answer\. A server had other data/,
+    heading: /^✘ A server had other data/,
     topLane: 'zk1',
     fault: 'zk3 was cut off from everybody',
     reason: 'It had 0x100000002 in its log',

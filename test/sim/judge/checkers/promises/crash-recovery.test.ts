@@ -98,7 +98,7 @@ describe(NAME, () => {
     const trace = failToStart(setUp().crash(3, LAST), 3);
     expect(trace.broken).toEqual([NAME]);
     expect(trace.evidence(NAME)).toMatch(
-      /^server 3 \(.+\) refused to start at .+: currentEpoch 0 is older .+\nbut it found the data that its crash at .+ left, with a history up to 0x100000001, and no fault/,
+      /^server 3 \(.+\) refused to start at .+: currentEpoch 0 is older .+\nbut no fault had changed its files since it crashed at .+ with txns up to 0x100000001 on disk/,
     );
   });
 
@@ -106,14 +106,14 @@ describe(NAME, () => {
     const trace = failToStart(exit(setUp(), 3, 'cannot write snapshot 0x0'), 3);
     expect(trace.broken).toEqual([NAME]);
     expect(trace.evidence(NAME)).toMatch(
-      /that it left when it exited at .+ \(cannot write snapshot 0x0\), and no fault/,
+      /but no fault had changed its files since it exited at .+ \(cannot write snapshot 0x0\)/,
     );
   });
 
   it('is broken when a server refuses to start for the first time', () => {
     const trace = failToStart(setUp(), 3, 'no snapshot found, but there are log entries');
     expect(trace.broken).toEqual([NAME]);
-    expect(trace.evidence(NAME)).toContain('but it found the data of a new installation');
+    expect(trace.evidence(NAME)).toContain('but no fault had changed its files since it was installed');
   });
 
   it('is broken when a server refuses its data after a fault has damaged only those of another server', () => {

@@ -169,7 +169,7 @@ describe(`${NAME} on the leader`, () => {
     trace.wait(5000).emit(1, expired(ALICE_SESSION));
     expect(trace.broken).toEqual([NAME]);
     expect(trace.evidence(NAME)).toMatch(
-      /^server 1 .* expired session 0x1 \(of alice\) \(timeout 10000 ms\) at .*\nbut the session's last sign of life, .* was at 6\.\d{3} s/,
+      /^server 1 .* expired session 0x1 \(of alice\) \(timeout 10000 ms\) at .*\nbut that timeout was last reset at 6\.\d{3} s/,
     );
   });
 

@@ -161,7 +161,7 @@ describe('a session at a learner', () => {
 
   it.each([true, false])('is alive if the learner has heard its client (reported: %s)', (isReported) => {
     const heard = (): Alice => inSession().isReported(false, 6).pings().isReported(isReported, 1);
-    expect(heard().wait(9000).expires().evidence).toContain('last sign of life');
+    expect(heard().wait(9000).expires().evidence).toContain('timeout was last reset');
     expect(heard().wait(10_000).expires().evidence).toBe('');
   });
 
@@ -172,7 +172,9 @@ describe('a session at a learner', () => {
   it('need not be reported by a real learner that has not answered its client before the PING', () => {
     const after = (alice: Alice): string => alice.isReported(false, 1).wait(4000).expires().evidence;
     expect(after(onRealServers().pings())).toBe('');
-    expect(after(onRealServers().pings().deliver(FOLLOWER, ALICE, REPLY))).toContain('last sign of life');
+    expect(after(onRealServers().pings().deliver(FOLLOWER, ALICE, REPLY))).toContain(
+      'timeout was last reset',
+    );
   });
 
   it('is alive if a real learner reports it late, but not if that is long after the reply', () => {
@@ -189,7 +191,7 @@ describe('a session at a learner', () => {
     const alice = onRealServers();
     alice.trace.emit(LEADER, { type: 'fault', kind: 'slowCpu', text: '', cause: '', struck: [slow] });
     const { evidence } = alice.pings().isReported(true, 1).wait(4000).expires();
-    expect(evidence.includes('last sign of life')).toBe(isBroken);
+    expect(evidence.includes('timeout was last reset')).toBe(isBroken);
   });
 
   it('may expire if the learner has heard its client, but no PING since', () => {
