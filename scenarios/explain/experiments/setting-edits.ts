@@ -46,7 +46,24 @@ const expects = ({ failure }: Clues, ...kinds: readonly string[]): boolean =>
 const hasExpired = ({ result }: Clues, { plan }: WrittenClient): boolean =>
   result.expiredSessions.some(({ client }) => client === plan.name);
 
+/** Lets a reader use read-only servers. */
+function readOnlyEdits(clues: Clues): Edits | false {
+  const { wanted } = clues.failure;
+  const wantsReads =
+    wanted?.kind === 'outage' ? wanted.requests === 'reads' : expects(clues, 'read', 'answers', 'session');
+  const { readOnlyModeEnabled, localSessionsEnabled } = clues.plan.ensemble;
+  if (!wantsReads || !(clues.stoodIn('noQuorum', 'serverLooking') || readOnlyModeEnabled)) return false;
+  return clues.involved.slice(0, 1).map(({ key, plan }) =>
+    setting({
+      ...(!readOnlyModeEnabled && { 'ensemble.readOnlyModeEnabled': true }),
+      ...(!localSessionsEnabled && LOCAL_SESSIONS),
+      ...(plan.canBeReadOnly !== true && { [`${key}.canBeReadOnly`]: true }),
+    }),
+  );
+}
+
 const LIMITS: readonly Row[] = [
+  (clues) => clues.plan.ensemble.readOnlyModeEnabled && readOnlyEdits(clues),
   ({ failure: { outage }, involved, plan }) => {
     const { bytes, id, detail } = outage?.limit ?? {};
     if (id === 'maxClientCnxns') {
@@ -210,20 +227,7 @@ const CLIENTS: readonly Row[] = [
   (clues) =>
     expects(clues, 'read', 'staleness', 'answers') &&
     ofClients(clues, 'reads', 'synced', ({ plan }) => plan.reads === 'local' && hasReads(clues, plan.name)),
-  (clues) => {
-    const { wanted } = clues.failure;
-    const wantsReads =
-      wanted?.kind === 'outage' ? wanted.requests === 'reads' : expects(clues, 'read', 'answers', 'session');
-    const { readOnlyModeEnabled, localSessionsEnabled } = clues.plan.ensemble;
-    if (!wantsReads || !(clues.stoodIn('noQuorum', 'serverLooking') || readOnlyModeEnabled)) return false;
-    return clues.involved.slice(0, 1).map(({ key, plan }) =>
-      setting({
-        ...(!readOnlyModeEnabled && { 'ensemble.readOnlyModeEnabled': true }),
-        ...(!localSessionsEnabled && LOCAL_SESSIONS),
-        ...(plan.canBeReadOnly !== true && { [`${key}.canBeReadOnly`]: true }),
-      }),
-    );
-  },
+  (clues) => !clues.plan.ensemble.readOnlyModeEnabled && readOnlyEdits(clues),
   (clues) => ofClients(clues, 'disableAutoWatchReset', null, ({ plan }) => plan.autoWatchReset === false),
   (clues) =>
     ofClients(clues, 'afterExpiry', null, (one) => one.plan.afterExpiry === 'stop' && hasExpired(clues, one)),
