@@ -23,8 +23,10 @@ import {
 
 const sentences = listOf(z.object({ text }));
 
+const links = listOf(z.object({ atMs: duration, text, place: optionalText, copies: texts.optional() }));
+
 const chain = objectOf<Chain>({
-  links: listOf(z.object({ atMs: duration, text, place: optionalText, copies: texts.optional() })),
+  links,
   origin: z.object({ shape: text }).optional(),
   rules: sentences,
   remedies: sentences,
@@ -45,8 +47,15 @@ const upgrade = z.discriminatedUnion('outcome', [
 
 const brokenBy = objectOf<BrokenBy>({
   defects: texts,
-  upgrades: listOf(upgrade).optional(),
+  upgrades: listOf(upgrade.and(z.object({ flag: optionalText }))).optional(),
   workarounds: texts.optional(),
+  twin: z
+    .object({
+      release: optionalText,
+      broken: texts,
+      steps: z.object({ firstDifferenceMs: duration, own: links, twin: links }).optional(),
+    })
+    .optional(),
 });
 const setting = z.custom<NonNullable<PromiseResult['givenUpBy']>>((name) => typeof name === 'string');
 

@@ -64,7 +64,8 @@ export function withChain(
   chain: Chain | undefined,
   clues: readonly string[] = [],
 ): Finding {
-  const { why = [], ...steps } = chain === undefined ? {} : chainReasons(chain);
+  // A campaign runs no trials. The remedies that a stored report may have are untried advice, without an edit.
+  const { why = [], ...steps } = chain === undefined ? {} : chainReasons({ ...chain, remedies: [] });
   return {
     ...finding,
     ...steps,

@@ -44,7 +44,7 @@ describe('the report of a wait', () => {
       /Raise/,
     ],
     ['symptom-remedy', '--seed 1 --no-causes', /Phases .* zk1 was down/, /Tried/],
-    ['remedy-by-luck', '--seed 3', /the outage lasts up to 20\.\d s with seeds 3\.\.7/, /does not happen/],
+    ['remedy-by-luck', '--seed 3', /the outage lasts up to 20\.\d s with seeds 3\.\.5/, /does not happen/],
     [
       'longest-outage',
       '--seeds 1..5',

@@ -143,6 +143,13 @@ describe('the text of a campaign', () => {
         expect(printed.match(/The znode went/g)).toHaveLength(links.length);
     });
 
+    it('prints the chain of a report that 0.8.0 stored, whose remedies have no edit', () => {
+      const stored = JSON.parse(
+        JSON.stringify({ ...chain, remedies: [{ text: 'Watch it.' }] }),
+      ) as typeof chain;
+      expect(text({ failures: [{ ...missed, chain: stored }] })).toContain('The znode went.');
+    });
+
     it('keeps the first fact of each chain if the screen has no room for the others', () => {
       const failures = [1, 2, 3].map((index) => ({ ...missed, index, file: `${index}.yaml` }));
       expect(text({ failures }).match(/s {2}The znode went\.\n(?! +\d)/g)).toHaveLength(3);
