@@ -31,8 +31,8 @@ describe('lost data', () => {
   });
 
   it('pass with the line that the report prints', async () => {
-    const [, release = ''] = /With --release "?([^" ]+?)"?, this seed keeps/.exec(stdout) ?? [];
-    expect(await statusWith(`duration: 90s\nrelease: '${release}'`)).toBe(0);
+    const [, line = ''] = /add to `expect`: (.*)/.exec((await zabsim(RUN, LOSS)).stdout) ?? [];
+    expect((await zabsim(RUN, withFaults(WIPE, expecting(line)))).status).toBe(0);
   });
 
   it('fail a campaign around the scenario', async () => {
@@ -55,8 +55,8 @@ ${rest}`,
   it('fails the run, which passes with the release that the report prints', async () => {
     const { status, stdout } = await zabsim('run one.yaml --seed 1', hung('duration: 90s'));
     expect([status, stdout]).toEqual([1, expect.stringContaining('majority-serves was broken by ZABSIM-49')]);
-    const [, line = ''] = /give `(release: .*)`/.exec(stdout) ?? [];
-    expect(await statusWith(`duration: 90s\n${line}`)).toBe(0);
+    const [, release = ''] = /With --release "?([^" ]+?)"?, this seed keeps/.exec(stdout) ?? [];
+    expect(await statusWith(`duration: 90s\nrelease: '${release}'`)).toBe(0);
   });
 
   it('may be expected, but not by the name of another promise', async () => {

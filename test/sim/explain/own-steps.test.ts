@@ -152,12 +152,16 @@ describe('a failure after an exit', () => {
   });
 
   it('names no missing restart after the status 0, which no supervisor would restart', async () => {
-    expect(await whyOf(PAIR + EXPIRY, { clients: { ben: member(0) }, endChecks })).not.toContain('restartAfterExit');
+    expect(await whyOf(PAIR + EXPIRY, { clients: { ben: member(0) }, endChecks })).not.toContain(
+      'restartAfterExit',
+    );
   });
 
   it('names no missing restart if the restart is only still to come', async () => {
     const scenario = `clients: { ben: { session: 4s, restartAfterExit: 60s } }\n${EXPIRY}`;
-    expect(await whyOf(scenario, { clients: { ben: member(1) }, endChecks })).not.toContain('restartAfterExit');
+    expect(await whyOf(scenario, { clients: { ben: member(1) }, endChecks })).not.toContain(
+      'restartAfterExit',
+    );
   });
 });
 

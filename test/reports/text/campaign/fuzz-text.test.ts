@@ -4,7 +4,6 @@ import { jobSummary } from '../../../../reports/formats/github.ts';
 import { junitXml } from '../../../../reports/formats/junit.ts';
 import { PLAIN } from '../../../../reports/text/layout/colours.ts';
 import { fuzzText } from '../../../../reports/text/campaign/fuzz-text.ts';
-import { harmSentence } from '../../../../reports/text/explanations/harm-text.ts';
 import type { ReportedFailure } from '../../../../scenarios/fuzz/campaign/report.ts';
 import type { CampaignReport } from '../../../../scenarios/stored/report.ts';
 import type { Harm } from '../../../../sim/model/catalogues/harm.ts';
@@ -99,8 +98,8 @@ describe('the text of a campaign', () => {
     it('shows the worst one first, and each one with its harm, its runs and a command', () => {
       const findings = text({ failures }).matchAll(/^(✘ .*)\n.* in 2 runs [^✘]*npx zabsim replay (7\/\d)/gm);
       expect(Array.from(findings, ([, headline, seed]) => [headline, seed])).toEqual([
-        [`✘ ${harmSentence('dataLost')} About nothing-committed-lost.`, '7/5'],
-        [`✘ ${harmSentence('serviceDown')} About liveness.`, '7/2'],
+        ['✘ Data lost. About nothing-committed-lost.', '7/5'],
+        ['✘ About liveness.', '7/2'],
         ['✘ About quorum-commits.', '7/1'],
         ['✘ About legal-packets.', '7/2'],
       ]);
