@@ -40,13 +40,11 @@ export function readSteps(
   const watcher = new ServerWatcher();
   const states = new Map<ChainLink, StepState>();
   let index = -1;
-  let faults = 0;
   const onEvent = (_at: number, party: Party, event: TraceEvent): void => {
     index++;
     watcher.onEvent(party, event);
-    const fault = event.type === 'fault' ? faults++ : undefined;
     for (const link of links) {
-      if (!isAt(link, index, fault)) continue;
+      if (link.proof.index !== index) continue;
       const servers = run.cluster.processes.servers.map((server) => watcher.read(simulated(server)));
       states.set(link, { moment: defined(recording.moments.at(-1), 'the event of a step'), servers });
     }
@@ -59,10 +57,6 @@ export function readSteps(
   run.runWhile(() => states.size < links.length);
   return { recording, states: links.map((link) => states.get(link)) };
 }
-
-/** Whether the link refers to the current trace event. A link about a fault has the fault's number and no index. */
-const isAt = (link: ChainLink, index: number, fault: number | undefined): boolean =>
-  link.proof.index === undefined ? fault !== undefined && link.fault === fault : link.proof.index === index;
 
 /** After these events, a server no longer holds the proposals that it has not logged. */
 const FORGETS: ReadonlySet<TraceEvent['type']> = new Set([
