@@ -6,7 +6,6 @@ import { ErrorCode, errorName } from '../../../protocol/errors.ts';
 import { formatZxid } from '../../../protocol/zxid.ts';
 import { counted } from '../../kernel/numbers.ts';
 import { timeText } from '../../kernel/quantities.ts';
-import { textOfData } from '../expectations/contents.ts';
 import { errorOfAnswer } from './answers.ts';
 import type { EventOf } from './trace-events.ts';
 
@@ -62,7 +61,8 @@ function argumentsOf(body: RequestBody): readonly string[] {
 }
 
 /** The user of a digest login, without the password that follows it. */
-const userOf = (auth: Data): string => /^[^:]*(?=:)/.exec(textOfData(auth))?.[0] ?? '';
+const userOf = (auth: Data): string =>
+  /^[^:]*(?=:)/.exec(new TextDecoder().decode(auth ?? new Uint8Array()))?.[0] ?? '';
 
 type Answer = Pick<EventOf<'answered'>, 'err' | 'body'>;
 
