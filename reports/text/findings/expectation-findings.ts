@@ -126,7 +126,8 @@ const TOO_LONG: Reasons = {
 
 function reasonsOf({ chain, outage, seen = '' }: Miss, { result }: Run, isNamed: boolean): Reasons {
   if (chain === undefined) return result.events > MAX_EXPLAINED_EVENTS ? TOO_LONG : {};
-  const reasons = chainReasons(chain, result, isNamed);
+  // An outage at a limit may span several short connections, so its period would overstate the time without service.
+  const reasons = chainReasons(chain, result, isNamed || outage?.limit !== undefined);
   const { wait } = chain;
   // For a limit on a share of the replies, the explained reply isn't the slowest, which the headline names.
   const isOtherReply = wait?.for === 'answer' && !seen.endsWith(` ${lengthText(wait.ms, wait)}`);

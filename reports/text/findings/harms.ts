@@ -260,7 +260,7 @@ function absence(run: WholeRun): HarmFinding | undefined {
   if (away.length === 0) return undefined;
   return {
     subject: 'an absent server',
-    what: `${serverNames(away)} did not come back before the scenario ended.`,
+    what: `${serverNames(away)} had not resumed serving when the scenario ended.`,
     why: absentServersText(run.result),
 
     isExpected: away.every((server) =>

@@ -3,7 +3,7 @@ import { groupBy, isIn } from '../../kernel/groups.ts';
 import { type Micros, micros } from '../../kernel/time.ts';
 import { isServer, type Party } from '../../model/trace/party.ts';
 import type { EventOf } from '../../model/trace/trace-events.ts';
-import { eventFact, type Facts, faultFact } from '../facts/fact.ts';
+import { eventFact, type Facts, faultFact, requestFact } from '../facts/fact.ts';
 import { ROLE_ENDS, type RunHistory } from '../history.ts';
 import type { Recorded } from '../recording.ts';
 import { damageOf, faultAmong, hindrance, isOfDisk, isOfProcess, type Period } from './faults.ts';
@@ -53,7 +53,7 @@ function lastHit(history: RunHistory, { party, at, event }: Recorded<'crashed' |
 export function ofQuorum(history: RunHistory, at: Micros, server?: Party): Facts {
   const { voters, together, viewpoint, isQuorum } = groupAt(history, at, server);
   if (isQuorum) return [];
-  return voters
+  const ofMissing = voters
     .filter((voter) => !together.includes(voter))
     .flatMap((voter) =>
       history.isDown(voter, at) || history.isPaused(voter, at)
@@ -63,6 +63,14 @@ export function ofQuorum(history: RunHistory, at: Micros, server?: Party): Facts
               (viewpoint === undefined ? undefined : cutBetween(history, viewpoint, voter, at)),
           ),
     );
+  return [...ofMissing, ...ofMembers(history, at)];
+}
+
+/** The last reconfiguration, which decided who the voters are. Empty if they're still those of the zoo.cfg. */
+function ofMembers(history: RunHistory, until: Micros): Facts {
+  const call = history.changes.findLast(({ at, txn }) => at <= until && txn.type === 'reconfig')?.call;
+  if (call === undefined) return [];
+  return [requestFact(call), eventFact(history.first('reconfigured', { from: call.invokedAt, until }))];
 }
 
 /** The last end of the server's role by `at`, and the faults that hit the server or its leader before that. */

@@ -116,7 +116,10 @@ function ofState(history: RunHistory, call: ClientCall, at: Micros): Facts {
     return history.plan.ensemble.servers.flatMap(({ sid }) =>
       history.isServing(sid, at) ? [] : ofRole(history, sid, at),
     );
-  if (error === ErrorCode.NOTREADONLY) return ofQuorum(history, at);
+  if (error === ErrorCode.NOTREADONLY) {
+    const of = history.attachmentOf(call.session, at)?.party;
+    return [eventFact(history.last('servingReadOnly', { of, until: at })), ...ofQuorum(history, at, of)];
+  }
   const logins = history
     .callsOf(processOf(call.party))
     .filter((one) => one.body.op === 'auth' && one.index < call.index);

@@ -365,6 +365,16 @@ export const SURPRISES: Readonly<Record<string, Surprise>> = {
     )}`,
     'balanced-service:2181: connection refused',
   ),
+  'two crashes after a reconfiguration to three voters': row(
+    story(
+      `${WRITER}, ${b("at: 3s, reconfig: { remove: '1,2' }")}`,
+      'outage: { atMost: 2s }',
+      '{ at: 6s, crash: [zk3, zk4] }',
+      'servers: 5, reconfigEnabled: true, skipACL: true',
+    ),
+    'b called reconfig.*voters zk3, zk4 and zk5.*crashed',
+    0,
+  ),
   'a lost answer': row(
     story(
       a('at: 4s, create: /a'),

@@ -130,7 +130,7 @@ describe('the cause of an outage', () => {
     const timeline =
       'timeline: [{ at: 4s, slowDisk: zk1, fsync: 5ms }, { at: 4s, crash: zk1 }, { at: 5s, crash: zk5 }]';
     expect(textOf('ensemble: { servers: [zk1, zk2, zk3, zk4, zk5] }', timeline, 'duration: 8s')).toMatch(
-      /\): at 5.0 s, zk5 \(the leader\) crashed\.\n/,
+      /Faults before it: at 5.0 s, zk5 \(the leader\) crashed\.\n/,
     );
   });
 
@@ -366,7 +366,7 @@ describe('a run in which only a quorum is healed', () => {
   const text = (): string => findingsText({ plan, result: runSimulation(plan, '1') }).replaceAll(/\s+/g, ' ');
 
   it('does not miss the server that it has left sick', () => {
-    expect(text()).not.toContain('did not come back');
+    expect(text()).not.toContain('had not resumed serving');
   });
 });
 

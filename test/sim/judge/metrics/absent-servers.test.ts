@@ -32,7 +32,7 @@ describe('a server that is killed again and again before it has loaded its data'
   );
 
   it('is in the result, with the time that loading takes', () => {
-    expect(headline).toBe('! Harm: zk1 did not come back before the scenario ended.');
+    expect(headline).toBe('! Harm: zk1 had not resumed serving when the scenario ended.');
     expect(absentServersText(result)).toEqual([
       expect.stringMatching(
         /^zk1 did not serve from 6\.0 s to the end of the scenario\. It was restarted 4 times\. It was killed 3 times while it loaded its data, after at most 3\.\d s\. Loading 2\d\d MB takes 8\.2 s\. At the end it was loading its data\./,
@@ -55,7 +55,7 @@ describe('a server that is killed again and again before it has loaded its data'
     const seeds = new SeedsSummary('absent', '1..2', 2);
     for (const seed of ['1', '2']) seeds.add({ plan, result: { ...result, seed } });
     expect(seeds.text({ columns: Infinity, palette: PLAIN }).join('\n')).toMatch(
-      /^! Harm: zk1 did not come back .*\n +Runs +2 of 2 .*\n +Why .*Loading/,
+      /^! Harm: zk1 had not resumed serving .*\n +Runs +2 of 2 .*\n +Why .*Loading/,
     );
   });
 });
