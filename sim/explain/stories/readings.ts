@@ -47,6 +47,8 @@ export type Reading =
   /** An earlier vote, for comparison with the one in this step. */
   | { readonly of: 'vote'; readonly vote: Moment<'voteChanged'> }
   | { readonly of: 'noCut' }
+  /** The sender of this step's packet was an observer. */
+  | { readonly of: 'observer'; readonly server: Party }
   /** How often the server chose the same leader again, and when it last did. */
   | { readonly of: 'choices'; readonly leader: Party; readonly times: number; readonly until: Micros }
   | { readonly of: 'files'; readonly files: Files }
@@ -138,6 +140,8 @@ function readingText(run: Recording, reading: Reading, { moment, also = [] }: Ob
       return `${run.nameOf(reading.vote.party)} had ${sentencesOf(run, { moment: reading.vote }).join()}`;
     case 'choices':
       return `It chose ${run.nameOf(reading.leader)} ${counted(reading.times, 'more time')} by ${clockTime(reading.until)}`;
+    case 'observer':
+      return `${name} was an observer, not a voter`;
     case 'noCut':
       return "It didn't cut its log before it acknowledged NEWLEADER";
     case 'files':

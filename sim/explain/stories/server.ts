@@ -1,5 +1,6 @@
 /** The steps of a story about one server: its epoch, role, last packets and files, and why it did not serve. */
 import type { Packet } from '../../../protocol/packets.ts';
+import { formatZxid } from '../../../protocol/zxid.ts';
 import { groupBy } from '../../kernel/groups.ts';
 import { fromMs } from '../../kernel/time.ts';
 import { kindOfPacket } from '../../model/trace/packet-kinds.ts';
@@ -166,6 +167,32 @@ export function packetSteps(
   const isLastOfRow = ({ event }: Moment<'delivered'>, position: number): boolean =>
     event.packet.type !== packets[position + 1]?.event.packet.type || position === packets.length - 2;
   return offered({ change: packets.filter(isLastOfRow).slice(-LAST_PACKETS) });
+}
+
+/** For an error that names a zxid: the PROPOSAL of that zxid, if the server has received it in its present role. */
+export function namedProposalSteps(run: Recording, error: Moment<'protocolError'>): readonly Step[] {
+  const words = error.event.what.split(/\W+/);
+  const isNamed = ({ event }: Moment): boolean =>
+    event.type === 'delivered' &&
+    event.packet.type === 'PROPOSAL' &&
+    words.includes(formatZxid(event.packet.txn.zxid));
+  return offered({ key: [livesOf(run, error.party, error).present.findLast(isNamed)] });
+}
+
+/** The last ping reply that a leader has got from each observer. Such replies must not count towards its quorum. */
+export function observerSteps(run: Recording, leader: Party, until: Moment): readonly Step[] {
+  return lastOfEachKind(packetsIn(livesOf(run, leader, until).present, 'PING'))
+    .filter((ping) => is(ping, 'delivered'))
+    .filter((ping) => run.observes(ping.event.from, ping))
+    .map((ping) => keyStep(ping, [{ of: 'observer', server: ping.event.from }]));
+}
+
+/** The first time since they last served that one of these servers found no address for a peer, or an old one. */
+export function failedLookupSteps(run: Recording, servers: readonly Party[], until: Moment): readonly Step[] {
+  const failures = servers
+    .flatMap((server) => run.between(server, run.last(server, until, ['serving']), until))
+    .filter((one) => is(one, 'connectFailed') && ['unresolved', 'oldAddress'].includes(one.event.reason));
+  return offered({ subject: failures.toSorted((a, b) => a.index - b.index).slice(0, 1) });
 }
 
 /** What the server had last written to its disk, how its process ended, and what it found when it started. */

@@ -11,7 +11,10 @@ import { is, type Recording, type Moment } from '../recording.ts';
 import {
   absenceSteps,
   epochSteps,
+  failedLookupSteps,
   fileSteps,
+  namedProposalSteps,
+  observerSteps,
   packetSteps,
   repeatedChoiceSteps,
   roleSteps,
@@ -63,7 +66,18 @@ export function stepsOf(run: Recording, disks: DiskReader | undefined, breach: B
   const unproposed = is(moment, 'protocolError', 'exited')
     ? unproposedCommitSteps(run, moment.party, moment)
     : [];
-  return [...unproposed, ...packetsBefore(run, breach), ...each((server) => roleSteps(run, server, moment))];
+  const named = is(moment, 'protocolError') ? namedProposalSteps(run, moment) : [];
+  const ofObservers =
+    breach.violation.rule.id === 'serves-without-quorum'
+      ? each((server) => observerSteps(run, server, moment))
+      : [];
+  return [
+    ...unproposed,
+    ...named,
+    ...ofObservers,
+    ...packetsBefore(run, breach),
+    ...each((server) => roleSteps(run, server, moment)),
+  ];
 }
 
 /** The txn whose application has thrown, if this event is a `protocolError` directly after an `applied`. */
@@ -93,7 +107,9 @@ function standstillSteps(run: Recording, { servers, moment }: Breach): readonly 
   const absent = servers.filter((server) => !run.isServing(server, moment));
   return [
     ...offered({ key: [leader, open], change: acks }),
+    ...(open === undefined ? [] : observerSteps(run, open.party, moment)),
     ...memberSteps(run, moment),
+    ...failedLookupSteps(run, absent, moment),
     ...absent.flatMap((server) => worseVoteSteps(run, server, moment)).slice(0, 1),
     ...absent.flatMap((server) => repeatedChoiceSteps(run, server, moment)).slice(0, 1),
     ...absent.flatMap((server) => absenceSteps(run, server, moment)),

@@ -30,7 +30,7 @@ export const SEPARATE_QUORUMS: Consequence = {
 
 const DATA_DIFFER: Consequence = {
   harm: 'wrongAnswer',
-  text: 'A server had other data than the ensemble had committed, so its clients can get wrong answers.',
+  text: 'A server had other data than the ensemble had committed.',
   mayHideLoss: true,
 };
 
@@ -68,11 +68,11 @@ const OF_PROMISES: Readonly<
   liveness: serviceDown('The ensemble did not recover when all faults had ended.'),
   'crash-recovery': serviceDown(`A server refused to start with the data on its disk. ${IS_MISSING}`),
   'legal-packets': {
-    text: 'A server could not handle a packet of another server, so they had to synchronize again.',
+    text: 'A server could not handle a packet of another server.',
     interrupts: true,
   },
   'sessions-and-ephemerals': wrongAnswer(
-    'A session or an ephemeral znode did not behave as its client may expect, which locks and elections rely on.',
+    'A session or an ephemeral znode did not behave as its client may expect.',
   ),
   watches: wrongAnswer('A client missed a watch event, or got one that it should not have got.'),
   [MAJORITY_PROMISE]: serviceDown('Healthy servers did not keep serving, although they were a quorum.'),
@@ -90,7 +90,7 @@ const OF_PROMISES: Readonly<
 };
 
 const CUT_OFF = serviceDown(
-  'A server kept its clients for too long after it had lost touch with the others, so they could not write.',
+  'A server kept serving for too long after it had lost touch with its leader or its quorum.',
 );
 
 const WOULD_NOT_START: Consequence = {
@@ -102,17 +102,17 @@ const WOULD_RECOVER_WRONGLY: Consequence = {
 };
 
 const GAVE_UP: Consequence = {
-  text: 'A server gave up a leader or learner that had kept its limits, so they had to synchronize again.',
+  text: 'A server gave up a leader or learner that had kept its limits.',
   interrupts: true,
 };
 
 const WAITED: Consequence = {
-  text: 'A server waited for longer than its limits allow, which delays the recovery from a failure.',
+  text: 'A server waited for longer than its limits allow.',
   interrupts: true,
 };
 
 const LOST_VOTES: Consequence = {
-  text: 'Votes may have been lost, which delays an election.',
+  text: 'Votes may have been lost.',
   interrupts: true,
 };
 
@@ -130,17 +130,17 @@ const OF_STEP_RULES: Readonly<Record<string, Consequence>> = {
   'role-outlives-log': WAITED,
   'vote-not-repeated': LOST_VOTES,
   'sync-without-proof': {
-    text: 'A leader answered a sync without knowing that it still led, so reads may be stale.',
+    text: 'A leader answered a sync without knowing that it still led.',
   },
   'wrong-synchronization': {
-    text: 'A leader chose the wrong way to synchronize a learner, which costs time or txns.',
+    text: 'A leader chose the wrong way to synchronize a learner.',
   },
   'connection-kept': { text: 'A server kept a connection that it must not serve any more.' },
   'read-only-server-took-session': {
     text: 'A client had a session that the leader may expire without telling it.',
   },
   'not-throttled': {
-    text: 'A server took more requests than its limit allows, so it may run out of memory.',
+    text: 'A server took more requests than its limit allows.',
   },
   'reply-refused': NEEDLESS_LOSS,
   'session-not-upgraded': {
@@ -148,18 +148,18 @@ const OF_STEP_RULES: Readonly<Record<string, Consequence>> = {
   },
   'too-many-watches-fired': { text: 'A watcher got an event that was not meant for it.' },
   'wrong-relative-zxid': {
-    text: 'A client set its watches again with a wrong zxid, so it may miss an event.',
+    text: 'A client set its watches again with a wrong zxid.',
   },
   'closed-without-cause': NEEDLESS_LOSS,
   'throttled-without-cause': { text: 'A server let requests wait although it had room for them.' },
   'too-many-connections': { text: 'A server let one host have more connections than its limit allows.' },
   'local-session-kept': { text: 'A local session outlived its timeout.' },
   'members-not-saved': {
-    text: 'A server did not save proposed members, so it would forget them in a restart.',
+    text: 'A server did not save proposed members.',
   },
   'reconfig-refused': { text: 'A leader refused a change of the members that it could have made.' },
   'reconfig-without-quorum': {
-    text: 'A leader proposed members of which too few were connected, so writes may stop.',
+    text: 'A leader proposed members of which too few were connected.',
     interrupts: true,
   },
   'server-out-of-turn': CLIENT_TIMING,
@@ -179,7 +179,7 @@ export const OF_RULES: Readonly<Record<string, Consequence>> = {
     text: 'The servers report a digest mismatch, although they have applied the committed txns correctly.',
   },
   'log-not-durable': {
-    text: 'Committed changes were not on the disks of a quorum, so one more failure can lose them.',
+    text: 'Committed changes were not on the disks of a quorum.',
     mayHideLoss: true,
   },
   'too-few-disks': {
@@ -192,7 +192,7 @@ export const OF_RULES: Readonly<Record<string, Consequence>> = {
     text: 'As a leader, a server would give a lagging learner a wrong history. No such learner came in this run.',
   },
   'commit-left-out': {
-    text: 'A leader did not commit a txn that had its quorum, so writes may stop.',
+    text: 'A leader did not commit a txn that had its quorum.',
     interrupts: true,
   },
   'would-have-other-vote': WOULD_RECOVER_WRONGLY,
@@ -201,6 +201,7 @@ export const OF_RULES: Readonly<Record<string, Consequence>> = {
   'would-restore-other-state': WOULD_RECOVER_WRONGLY,
   'trial-snapshot-differs': WOULD_RECOVER_WRONGLY,
   'not-serving': serviceDown(`A server did not serve again when all faults had ended. ${IS_MISSING}`),
+  deadlock: serviceDown('Threads of a server ran into a deadlock.'),
   'serves-without-leader': CUT_OFF,
   'serves-without-quorum': CUT_OFF,
   'exit-after-packet': serviceDown(`A server exited because of a packet from its leader. ${IS_MISSING}`),
@@ -209,11 +210,9 @@ export const OF_RULES: Readonly<Record<string, Consequence>> = {
     mayHideLoss: true,
   },
   'requests-reordered': wrongAnswer('An older write of a client took effect after a newer one.'),
-  'ephemerals-kept': wrongAnswer('An ephemeral znode outlived its session, so a lock may never be released.'),
-  'expired-session-kept': wrongAnswer(
-    'An expired session was not closed, so its locks may never be released.',
-  ),
-  'expired-early': serviceDown('A session expired before its timeout, with its ephemeral znodes.'),
+  'ephemerals-kept': wrongAnswer('An ephemeral znode outlived its session.'),
+  'expired-session-kept': wrongAnswer('An expired session was not closed.'),
+  'expired-early': serviceDown('A session expired before its timeout.'),
   'sequence-broken': wrongAnswer('The counter that numbers sequential znodes did not rise by one.'),
   'missing-node-deleted': { text: 'The end of a session named a znode that was already gone.' },
   'foreign-node-deleted': {

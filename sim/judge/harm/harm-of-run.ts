@@ -109,12 +109,11 @@ function indirectHarm(checker: Checker, run: RunEvidence): Meaning {
   const harmful = ofZooKeeper(run).filter((other) => directHarm([other], run) !== undefined);
   // A recovery that only an inspection tried has harmed nobody, but its defect may be behind the other failures.
   if (harmful.length > 0 && [...checker.violations.keys()].every(wasOnlyTried))
-    return { harm: 'unknown', meaning: 'Its other failures may have another cause.' };
+    return { harm: 'unknown', meaning: 'The run has other failures too.' };
   const later = harmful.filter((other) => timesOf(other).some((atMs) => atMs >= firstMs));
   const harm = directHarm(later, run);
   if (harm !== undefined) return { ...harm, meaning: `Then ${continued(harm.meaning)}` };
-  if (harmful.length > 0)
-    return { harm: 'unknown', meaning: 'An earlier failure hides what this one did to clients.' };
+  if (harmful.length > 0) return { harm: 'unknown', meaning: 'Another promise had broken earlier.' };
   if (!showsNoLoss(run))
     return { harm: 'unknown', meaning: 'The run does not show whether writes were lost.' };
   const intact = 'No acknowledged write was lost, and no client got a wrong answer';
@@ -124,13 +123,16 @@ function indirectHarm(checker: Checker, run: RunEvidence): Meaning {
     .filter((outage) => !isUsualStart(outage))
     .filter((outage) => timesMs.some((atMs) => isNear(outage, atMs)));
   if (outages.some(({ ensemble }) => ensemble))
-    return { harm: 'serviceDown', meaning: `${intact}, but nobody could write at that time.` };
+    return {
+      harm: 'serviceDown',
+      meaning: `${intact}, but Zabsim measured a write outage around that time.`,
+    };
   if (outages.length > 0)
     return {
       harm: 'unknown',
-      meaning: `${intact}. Some clients had no service then, perhaps for another reason.`,
+      meaning: `${intact}. At least one client had an outage around that time.`,
     };
-  return { harm: 'none', meaning: `${intact}. All clients had service meanwhile.` };
+  return { harm: 'none', meaning: `${intact}. Zabsim measured no outage at that time.` };
 }
 
 /** The times of all violations, in ms. The list begins with the earliest one, but is not sorted. */

@@ -90,7 +90,7 @@ describe('a client that enters beside the holder', () => {
 
   it('is not excused by a disconnect that was over before it entered', async () => {
     expect(await evidenceOf({ ann: worker(1500), ben: intruder(2800) }, 'disconnect: [ben, all]')).toContain(
-      'neither client had just been disrupted',
+      'found no disruption that excuses this entry',
     );
   });
 

@@ -89,7 +89,7 @@ describe('a follower that synchronizes twice in a rolling restart of 3.8.4', () 
     );
     expect(status).toBe(1);
     expect(firstLines(stdout, 2)).toContain('✘ A server could not handle a packet');
-    expect(firstLines(stdout, 2)).toContain('synchronize again. No acknowledged write was lost');
+    expect(firstLines(stdout, 2)).toContain('another server. No acknowledged write was lost');
     expect(files.get('run.xml')).toMatch(
       /<failure message="A server could not handle[^"]*no client got a wrong answer/,
     );

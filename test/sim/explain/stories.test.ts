@@ -60,6 +60,22 @@ it('a story shows the request of which a learner has not told its leader', () =>
   );
 });
 
+it.each([
+  [
+    'ZOOKEEPER-1294',
+    'that a ping reply came from an observer',
+    /got a PING .*zk\d was an observer, not a voter/,
+  ],
+  ['ZOOKEEPER-1506', 'the first failed lookup', /couldn't connect to .*(didn't resolve|old IP address)/],
+  [
+    'ZOOKEEPER-4394',
+    'the PROPOSAL that the follower then misses',
+    /got the PROPOSAL [^\n]*(0x\w+)\b.*COMMIT of \1 without a proposal/s,
+  ],
+])('the story of %s shows %s', (issue, _what, step) => {
+  expect(textOf(storyOfDefect(issue))).toMatch(step);
+});
+
 it('a story marks the COMMIT whose PROPOSAL a leader has left out', () => {
   onTestFinished(
     replaceMethod(LearnerHandler, 'queuePacket', (original) => (self, packet) => {

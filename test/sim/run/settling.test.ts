@@ -108,7 +108,7 @@ describe('settling after the fault phase', () => {
     expect(result.verdict).toBe('broken');
     expect(result.liveness).toEqual({ live: false });
     const evidence = result.promises.find(({ name }) => name === 'liveness')?.evidence?.join('\n');
-    expect(evidence).toMatch(/no write had been answered .*\n.*\nthe servers at the end: .*DOWN/);
+    expect(evidence).toMatch(/test write had not succeeded .*\n.*\nthe servers at the end: .*DOWN/);
   });
 });
 

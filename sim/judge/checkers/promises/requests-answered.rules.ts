@@ -1,4 +1,4 @@
-import type { RequestBody } from '../../../../protocol/client-packets.ts';
+import { PING_XID, type RequestBody } from '../../../../protocol/client-packets.ts';
 import { errorName } from '../../../../protocol/errors.ts';
 import type { SessionId } from '../../../../protocol/ids.ts';
 import type { Micros } from '../../../kernel/time.ts';
@@ -59,7 +59,7 @@ export const requestSkipped = rule<{
   'request-skipped',
   ({ client, request: { xid, body, server, at }, replyXid }, { who, when }) => [
     `request ${xid} (${requestText(body)}) of ${who(client)} reached ${who(server)} ${when(at)}`,
-    `but the next reply that the client got${when() && `, ${when()},`} ${replyXid < 0 ? 'had the xid of a ping' : `was to request ${replyXid}`}`,
+    `but it had not completed when the client got ${replyXid === PING_XID ? 'a reply with the xid of a ping' : `the reply to the later request ${replyXid}`} ${when()}`,
   ],
   ({ replyXid }) => ({ byPing: replyXid < 0 }),
 );

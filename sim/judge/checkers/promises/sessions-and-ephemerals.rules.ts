@@ -80,7 +80,7 @@ export const localEphemeral = ofTxn<{ path: string }>(
 export const sequenceBroken = ofTxn<{ parent: string; number: number; previous: number }>(
   'sequence-broken',
   ({ parent, number, previous }) =>
-    `it counts as create ${number} under ${parent} and the previous one counted as create ${previous}, so sequential names do not rise by one`,
+    `it counts as create ${number} under ${parent} and the previous one counted as create ${previous}`,
 );
 
 export const impossibleTimeout = rule<{ zxid: Zxid; sessionId: SessionId; timeOut: number }>(

@@ -54,7 +54,10 @@ const byLeader = ({ servers }: Unsettled): Traits => ({
 
 export const noWrite = rule<Unsettled>(
   'no-write',
-  (facts, words) => ['no write had been answered at the end of the run', ...butQuorum(facts, words)],
+  (facts, words) => [
+    "Zabsim's test write had not succeeded by the end of the run",
+    ...butQuorum(facts, words),
+  ],
   byLeader,
 );
 

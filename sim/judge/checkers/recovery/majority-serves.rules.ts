@@ -23,7 +23,10 @@ function butHealthy({ healthy, since, winner }: Standstill, words: Words): reado
   const quorum = `but ${namesOf(healthy, words)} had been a healthy quorum since ${clockTime(since)}`;
   if (winner === undefined || winner.times < 2) return [quorum];
   const state = healthy.includes(winner.server) ? '' : ', which was not healthy,';
-  return [quorum, `they chose ${words.who(winner.server)}${state} as their leader again and again`];
+  return [
+    quorum,
+    `they chose ${words.who(winner.server)}${state} as their leader ${winner.times} times, counting each server's choice`,
+  ];
 }
 
 const bySickWinner = ({ healthy, winner }: Standstill) => ({
@@ -57,7 +60,7 @@ export const leaderLostAgainAndAgain = rule<Standstill>(
 export const nothingCommitted = rule<Standstill>(
   'nothing-committed',
   (facts, words) => [
-    `${namesOf(facts.lacking, words)} served, but made no progress ${howLong(facts)}`,
+    `${namesOf(facts.lacking, words)} served, but had made no progress for more than syncLimit`,
     ...butHealthy(facts, words),
   ],
   bySickWinner,

@@ -26,8 +26,7 @@ interface SectionOverlap {
   readonly expiredAt: Micros | undefined;
 }
 
-const NO_CAUSE =
-  '`overlap` does not apply: neither client had just been disrupted, for example by losing its session or connection';
+const NO_CAUSE = '`overlap` does not apply: the checker found no disruption that excuses this entry';
 
 const BYPASSED =
   "`overlap` does not apply: another client changed the holder's znode, and the holder neither watches nor polls it";
@@ -107,7 +106,7 @@ export const deadlineMissed = rule<Deadline & { readonly dueAt: Micros }>(
     const delay = micros(dueAt - limit - since);
     const excused = isFirm
       ? `; the ${clockTime(delay)} in which it was paused do not count`
-      : `, with no fault since ${clockTime(micros(dueAt - limit))}`;
+      : `; the limit counts from ${clockTime(micros(dueAt - limit))}`;
     return [
       `${who(party)} said ${when(since)} that ${isShared ? 'somebody' : 'it'} would reach \`${name}\` within ${clockTime(limit)}${isFirm ? ', also during faults' : ''}`,
       `but ${isShared ? 'nobody had reported or' : 'it had neither reported nor'} entered \`${name}\` ${when(dueAt)}${delay > 0 ? excused : ''}`,
@@ -174,7 +173,7 @@ export const waitsForOwnZnode = rule<WaitFor & { readonly createdAt: Micros }>(
   'waits-for-own-znode',
   ({ party, path, createdAt }, { who, when }) => [
     `${who(party)} waits for its own znode ${path}`,
-    `but that znode stays as long as its session: it was created ${when(createdAt)}, and the client does nothing else`,
+    `but that znode stays as long as its session: it was created ${when(createdAt)}`,
   ],
 );
 

@@ -45,7 +45,7 @@ describe('a saved failure', () => {
     expect(basename(path)).toMatch(/^[0-9a-f]{8}-liveness\.yaml$/);
     const text = readFileSync(path, 'utf8');
     expect(text.split('\n')[0]).toBe(`# ${basename(path)} of run 12`);
-    expect(text).toMatch(/^# .*no write had been answered/m);
+    expect(text).toMatch(/^# .*test write had not succeeded/m);
     const recorded = { seed: '7/12', promise: 'liveness', fingerprint: failure.result.fingerprint };
     expect(loadText(path, text)).toMatchObject({ ok: true, plan: { recorded } });
   });

@@ -1,4 +1,4 @@
-import { fromMs, type Micros } from '../../../../kernel/time.ts';
+import { clockTime, fromMs, type Micros, micros } from '../../../../kernel/time.ts';
 import { type Party, serverParty } from '../../../../model/trace/party.ts';
 import { ContextReader } from '../../checker.ts';
 import type { CheckerContext } from '../../state/context.ts';
@@ -33,9 +33,10 @@ const serverWaits = note<{ server: Party; wait: Wait }>(
   ({ server, wait }, { who }) => `at the end, ${who(server)} waits for ${wait.what}: ${wait.facts}`,
 );
 
-const givesUp = note<Setback & { server: Party }>('stall', ({ server, times, reason, wait }, { who }) => {
+const givesUp = note<Setback & { server: Party; since: Micros }>('stall', (facts, { who }) => {
+  const { server, times, since, at, reason, wait } = facts;
   const during = wait === undefined ? 'it served' : `it waited for ${wait.what}: ${wait.facts}`;
-  return `at the end, ${who(server)} has given up its role ${times} times (${reason}) while ${during}`;
+  return `at the end, ${who(server)} has given up its role ${times} times at the same step since ${clockTime(since)}, last at ${clockTime(at)} (${reason}), while ${during}`;
 });
 
 const probeUnconnected = note<{ probe: Party }>(
@@ -61,6 +62,8 @@ export class Stalls extends ContextReader {
   readonly #waits: ServerWaits;
   /** How each server has given up roles since `beginAgain`. Undefined before the first call of that method. */
   #setbacks: Map<Party, Setbacks> | undefined;
+  /** When the count of `#setbacks` began. */
+  #since = micros(0);
   /** The last request of the probe that has reached a server. */
   #request: ProbeRequest | undefined;
 
@@ -87,6 +90,7 @@ export class Stalls extends ContextReader {
   /** Starts to count anew how often servers give up their roles. */
   beginAgain(): void {
     this.#setbacks = new Map();
+    this.#since = this.context.now;
   }
 
   /** One note for each of these servers that waits for something, unless it is lost or refuses to start. */
@@ -95,7 +99,7 @@ export class Stalls extends ContextReader {
       if (absence !== undefined) return [];
       const server = serverParty(sid);
       const setback = this.#usualSetback(server);
-      if (setback !== undefined) return [givesUp({ server, ...setback })];
+      if (setback !== undefined) return [givesUp({ server, since: this.#since, ...setback })];
       const wait = this.#waits.of(server) ?? (serving ? this.#waits.forCommit(server, lastZxid) : undefined);
       return wait === undefined ? [] : [serverWaits({ server, wait })];
     });

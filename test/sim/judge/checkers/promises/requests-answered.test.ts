@@ -237,7 +237,7 @@ describe(`${NAME} is broken`, () => {
     alice.pingReply();
     expect(alice.trace.broken).toEqual([NAME]);
     expect(alice.end()).toMatch(
-      /^request 1 \(sync \/a\) of client alice reached server 1 .*\nbut the next reply that the client got, .* had the xid of a ping/,
+      /^request 1 \(sync \/a\) of client alice reached server 1 .*\nbut it had not completed when the client got a reply with the xid of a ping/,
     );
   });
 
@@ -247,11 +247,19 @@ describe(`${NAME} is broken`, () => {
     expect(alice.request(PING_XID).reply(PING_XID).end()).toContain('request -2 (sync /a)');
   });
 
+  it('when a later request with a negative xid is answered first, which is not called a ping', () => {
+    const alice = new Connection();
+    alice.invoke();
+    expect(alice.request(-4).request(-3).reply(-4).reply(-3).end()).toContain(
+      'the reply to the later request -3',
+    );
+  });
+
   it('when a later request is answered first', () => {
     const alice = new Connection();
     const [first, second] = [alice.invoke(), alice.invoke()];
     alice.request(1).request(2).reply(2).lose(first).lose(second).state('Disconnected');
-    expect(alice.end()).toContain('was to request 2');
+    expect(alice.end()).toContain('the reply to the later request 2');
     expect(alice.trace.broken).toEqual([NAME]);
   });
 
@@ -297,7 +305,7 @@ describe(`${NAME} is broken`, () => {
     const alice = new Connection({ external: true });
     const op = alice.invoke();
     alice.request(1).reply(1).answer(op).state('Closed').state('SyncConnected');
-    expect(alice.request(1).request(2).reply(2).end()).toContain('was to request 2');
+    expect(alice.request(1).request(2).reply(2).end()).toContain('the reply to the later request 2');
   });
 
   it('when a reply is missing in a later session of a client whose xids go on', () => {
@@ -305,7 +313,7 @@ describe(`${NAME} is broken`, () => {
     alice.state('Closed').state('SyncConnected');
     const [first, second] = [alice.invoke(), alice.invoke()];
     alice.request(1).request(2).reply(2).lose(first).lose(second);
-    expect(alice.end()).toContain('was to request 2');
+    expect(alice.end()).toContain('the reply to the later request 2');
   });
 
   it.each([

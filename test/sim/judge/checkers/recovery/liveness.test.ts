@@ -71,7 +71,7 @@ describe(NAME, () => {
     expect(isBroken(trace)).toBe(true);
     // The check that breaks a promise counts, so that no report says that it was never checked.
     expect(trace.checker(NAME).checked).toBe(1);
-    expect(trace.evidence(NAME)).toContain('no write had been answered');
+    expect(trace.evidence(NAME)).toContain('test write had not succeeded');
     expect(trace.evidence(NAME)).toContain(
       'the servers at the end: server1 LEADING in BROADCAST at 0x100000001, server2 LOOKING for server3 with epoch 1 at 0x100000001, server3 FOLLOWING in BROADCAST at 0x100000007',
     );

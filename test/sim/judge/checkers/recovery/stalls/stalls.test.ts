@@ -67,7 +67,7 @@ describe('servers that try again and again', () => {
     const all = ['1', '2', '3', '4'].map((seed) => resultOf('liveness', without('ACKEPOCH'), seed));
     for (const result of all) {
       const lines = result?.lines?.filter(({ text }) =>
-        /has given up its role \d+ times .* ACKEPOCH/.test(text),
+        /has given up its role \d+ times at the same step since [1-9].* ACKEPOCH/.test(text),
       );
       expect(lines?.map(({ kind }) => kind)).toEqual(['stall', 'stall', 'stall']);
     }
