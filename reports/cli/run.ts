@@ -320,7 +320,8 @@ function examiner(context: RunContext, seeds: Seeds): (run: RunRecord) => Promis
       context.progress.update(
         () => `${scenario}  seed ${seed} broke a promise; runs without known defects: ${grouped(reruns)}`,
       );
-    if (testsCauses && promises.some(isBroken)) context.outputs.onVerdict(run);
+    if (testsCauses && promises.some((one) => isBroken(one) && isPromise(one.name)))
+      context.outputs.onVerdict(run);
     const explained =
       context.causes === false
         ? withoutSearch(run, '--no-causes turns the search off')

@@ -46,7 +46,7 @@ function upgradeText(issue: string, release: string | undefined): string {
 export function fixedText(issue: string, release?: string): string {
   const repaired = repairsOf(issue, release);
   if (repaired.length > 0)
-    return `fixed in ${listed(repaired)}${isInNewest(issue) ? `, but back in ${NEWEST}` : ''}`;
+    return `fixed in ${listed(repaired)}${isInNewest(issue) ? `, but ${NEWEST} has it too` : ''}`;
   return isInNewest(issue)
     ? 'not fixed in the newest release'
     : `only in ${versionsText(versionsWith(issue))}`;

@@ -289,7 +289,7 @@ function writeParts({ expectations }: RunPlan, { writes, needlessWrites }: RunFa
   const part = { kind: 'clients', name: ALL_WRITES } as const;
   if (atMs !== undefined)
     return [{ ...part, ...held(`the first succeeded at ${duration(atMs)}`, { count: 1, atMs }) }];
-  const tried = `they tried ${counted(invoked, 'write')} without success`;
+  const tried = `they tried ${counted(invoked, 'write')}, and none was acknowledged`;
   if (invoked !== needlessWrites && !expectations.some(expectsFailedWrites))
     return [{ ...part, ...notTested(tried) }];
   return [{ ...part, ...held(`${tried}, as expected`, { count: invoked }) }];

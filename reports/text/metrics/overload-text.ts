@@ -36,10 +36,10 @@ export const workText = (work: ServerWork | undefined): string =>
 /** Names the clients behind a queue, as a sentence with a leading space. Empty without senders. */
 export function sendersText(senders: readonly Sender[] = []): string {
   const loads = senders.map(({ clients, op, times, bytes }) => {
-    const what = counted(times, op === 'connect' ? 'connection' : `${op} request`);
+    const what = counted(times, op === 'connect' ? 'new connection' : `open ${op} request`);
     return `${what}${bytes < 1e6 ? '' : ` (${megabytes(bytes)})`} from ${cutList(clients, 2)}`;
   });
-  return loads.length === 0 ? '' : ` The most load was ${listed(loads)}.`;
+  return loads.length === 0 ? '' : ` Most of the load was ${listed(loads)}.`;
 }
 
 /** The worst overload, and the other servers that had one. Empty if there was none. */

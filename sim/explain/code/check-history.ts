@@ -44,8 +44,10 @@ export function historyOfCheck(history: RunHistory, { promise, contradiction }: 
   const judged = judgedCalls(violation, all);
   const failing = judged.at(-1);
   // A library may fail the code for a lost connection just before the trace has the answer to the call that was lost.
-  const isPast = ({ index, kind, party }: HistoryFact): boolean =>
-    failing?.at !== until || index <= failing.index || (kind === 'outcome' && party === failing.party);
+  const isPast = ({ index, call, party }: HistoryFact): boolean =>
+    failing?.at !== until ||
+    index <= failing.index ||
+    (call?.answer !== undefined && party === failing.party);
   const past = all.filter(isPast);
   const run = wholeRunOf(history);
   const facts = tellingFacts(past, parties, run);

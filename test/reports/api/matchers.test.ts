@@ -37,7 +37,7 @@ describe('a matcher that fails', () => {
   it('prints the story, the promise, and the command that repeats the run', () => {
     const message = messageOf(() => expect(broken()).toKeepEveryPromise());
     expect(message).toMatch(
-      /^✘ .* ▶ +[\d.]+ s {2}zk2 ran into an error: .*\n {2}Tried +With --release repaired, this seed keeps legal-packets\./s,
+      /^✘ .* ▶ +[\d.]+ s {2}zk2 ran into an error: .*\n {2}Tried +With `release: 'repaired'`, this seed keeps legal-packets\./s,
     );
     expect(message).toMatch(/\nnpx zabsim replay ZOOKEEPER-4685:1:z\S+$/);
     expect(tokenIn(message).release).toBe('ZOOKEEPER-4685');

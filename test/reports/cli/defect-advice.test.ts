@@ -104,7 +104,7 @@ describe('the advice to upgrade', () => {
     const report = await output('run a.yaml --seed 1 --release 3.6.3', scenarioOf('ZOOKEEPER-1653'));
     expect(nextIn(report)).toBe('');
     expect(oneLine(report)).toMatch(
-      /ZOOKEEPER-1653 \((?:not fixed in the newest release|.*back in 3\.10\.0)\)/,
+      /ZOOKEEPER-1653 \((?:not fixed in the newest release|.*3\.10\.0 has it too)\)/,
     );
   });
 

@@ -228,7 +228,7 @@ describe('--trace', () => {
     const lines = run.stdout.split('\n');
     expect(lines[0]).toMatch(/^ {3}0\.\d{6}s {2}\S/);
     expect(run.stdout).toMatch(/^ {3}0\.100000s {2}master01 +started$/m);
-    expect(lines.filter((line) => /^ +\d+\.\d{6}s {2}\S+ +applies /.test(line))).toHaveLength(
+    expect(lines.filter((line) => /^ +\d+\.\d{6}s {2}\S+ +applied /.test(line))).toHaveLength(
       // Each server applies a session and a write of Alice, and the same of the client of settling.
       3 * 4,
     );

@@ -60,7 +60,7 @@ describe('what Zabsim says about the releases of a defect', () => {
         expect(
           repairs.filter((version) => affected.includes(version) || !VERSIONS.includes(version)),
         ).toEqual([]);
-        expect(/newest release|but back in/.test(text), text).toBe(affected.includes(NEWEST));
+        expect(/newest release|has it too/.test(text), text).toBe(affected.includes(NEWEST));
       }
     },
   );

@@ -148,7 +148,7 @@ expect: [{ latency: reads, client: reader, atMost: 400ms }]
   it('is reported with its server, its work and its clients', () => {
     expect(overloadText(explained(listing(1000)).overloads)).toEqual([
       expect.stringMatching(
-        /^zk1 was saturated from 5\.0 s to 6\.\d s, and sent [\d,]+ lists of 300 children\. The most load was [\d,]+ getChildren requests .*Work waited up to/,
+        /^zk1 was saturated from 5\.0 s to 6\.\d s, and sent [\d,]+ lists of 300 children\. Most of the load was [\d,]+ open getChildren requests .*Work waited up to/,
       ),
     ]);
   });

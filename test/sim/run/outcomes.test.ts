@@ -118,7 +118,7 @@ describe('the clients', () => {
     ]);
   });
 
-  const TRIED = 'they tried 2 writes without success';
+  const TRIED = 'they tried 2 writes, and none was acknowledged';
   it.each([
     ['', `! ${TRIED}`],
     ['{ leader: any }, { answers: NONODE }', `✔ ${TRIED}, as expected`],
