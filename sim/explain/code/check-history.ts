@@ -5,7 +5,7 @@ import { userMessage } from '../../judge/checkers/user-code/messages.ts';
 import { pathsNamedIn } from '../../judge/checkers/user-code/named-paths.ts';
 import { wordsFor } from '../../judge/checkers/words.ts';
 import { typedLinesOf, withEvidence, wordedEvidence } from '../../judge/harm/evidence-lines.ts';
-import { fromMs } from '../../kernel/time.ts';
+import { fromMs, type Micros } from '../../kernel/time.ts';
 import type { Cause } from '../../model/catalogues/causes.ts';
 import { definitionOf } from '../../model/catalogues/fault-kinds.ts';
 import { hasJava, isOfTracker } from '../../model/plan/java-clients.ts';
@@ -14,6 +14,7 @@ import type { CheckStory } from '../../model/trace/chain.ts';
 import { clientIndex, ENVIRONMENT, type Party } from '../../model/trace/party.ts';
 import type { PromiseResult } from '../../model/trace/result.ts';
 import { faultsIn } from '../chains/faults.ts';
+import { callFact } from '../facts/fact.ts';
 import type { RunHistory } from '../history.ts';
 import type { Broken } from '../stories/breach.ts';
 import { awaitedBy, missingRestart } from './awaited.ts';
@@ -38,17 +39,12 @@ export function historyOfCheck(history: RunHistory, { promise, contradiction }: 
   const { scope, violation } = contradiction;
   const { until, parties = [] } = scope;
   const { nameOf, plan, znodes } = history;
-  const all = znodes.facts.filter(
+  const all = withLateWrites(znodes.facts, until).filter(
     (fact) => fact.at <= until && !isOfTracker(plan, fact.party, fact.paths[0]) && !isOfZabsim(fact, history),
   );
   const judged = judgedCalls(violation, all);
   const failing = judged.at(-1);
-  // A library may fail the code for a lost connection just before the trace has the answer to the call that was lost.
-  const isPast = ({ index, call, party }: HistoryFact): boolean =>
-    failing?.at !== until ||
-    index <= failing.index ||
-    (call?.answer !== undefined && party === failing.party);
-  const past = all.filter(isPast);
+  const past = failing?.at === until ? all.slice(0, all.indexOf(failing) + 1) : all;
   const run = wholeRunOf(history);
   const facts = tellingFacts(past, parties, run);
 
@@ -100,6 +96,18 @@ export function historyOfCheck(history: RunHistory, { promise, contradiction }: 
         : missingRestart(party, plan, ofParty);
     }),
   };
+}
+
+/**
+ * A write that took effect appears only as its change. If that came after `until`, but the client had already got an
+ * error, this adds the error, because the code may have failed on it.
+ */
+function withLateWrites(facts: readonly HistoryFact[], until: Micros): readonly HistoryFact[] {
+  const late = new Set(
+    facts.flatMap(({ kind, at, call }) => (kind === 'change' && at > until && call ? call : [])),
+  );
+  const errors = [...late].flatMap((call) => ((call.endedAt ?? Infinity) <= until ? callFact(call) : []));
+  return [...facts, ...errors].toSorted((a, b) => a.index - b.index);
 }
 
 /** The facts that become steps. `parties` are the clients that the check names. */

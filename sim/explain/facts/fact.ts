@@ -41,7 +41,7 @@ const aboutCall = (
 });
 
 /** The moment at which the client made the call. */
-export const requestFact = (call: ClientCall): Fact => ({
+export const requestFact = (call: ClientCall): HistoryFact => ({
   kind: 'request',
   at: call.invokedAt,
   index: call.index,
@@ -49,7 +49,7 @@ export const requestFact = (call: ClientCall): Fact => ({
 });
 
 /** The end of the call if that came by `until`, or else its start. */
-export function callFact(call: ClientCall, until = Infinity): Fact {
+export function callFact(call: ClientCall, until = Infinity): HistoryFact {
   const { endedAt: at, endIndex: index } = call;
   if (at === undefined || index === undefined || at > until) return requestFact(call);
   return { kind: 'outcome', at, index, ...aboutCall(call) };
