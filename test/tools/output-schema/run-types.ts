@@ -39,6 +39,6 @@ export type PromiseJson = Omit<
 >;
 
 /** A time during which clients could not write, or not read, whether or not they tried to. */
-export type OutageJson = Omit<Outage, 'obstacles' | 'limit'>;
+export type OutageJson = Omit<Outage, 'obstacles'>;
 
 export type FaultJson = Omit<FaultResult, 'key'>;
