@@ -117,7 +117,10 @@ describe.each(SINCE_0_2)('the files in %s', (release) => {
     ['hunt.tape', 'mutual-exclusion'],
   ])('can be replayed: %s breaks %s', async (file, promise) => {
     const { status, stdout } = await zabsim('replay', at(file));
-    expect([status, stdout]).toEqual([1, expect.stringMatching(`^✘ [^]* ${promise}(?: is broken[.:]|\\))`)]);
+    expect([status, stdout]).toEqual([
+      1,
+      expect.stringMatching(`^✘ [^]*(?:promise ${promise}\\b| ${promise} is broken[.:])`),
+    ]);
   });
 
   it('can be resumed and merged', async () => {
