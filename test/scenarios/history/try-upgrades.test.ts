@@ -36,7 +36,7 @@ describe('the search for an upgrade', () => {
     }));
     expect(upgrades).toEqual([
       { release: '3.9.3', outcome: 'broken', seed: '7/4', promise: 'liveness' },
-      { release: '3.9.7', outcome: 'kept', seeds: 5 },
+      { release: '3.9.7', flag: '3.9.7', outcome: 'kept', seeds: 5 },
     ]);
   });
 
